@@ -3,12 +3,15 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::kept::KeptFields;
 use crate::apply::object::{ApplyRequest, object_name};
+use crate::apply::passes::SimulatedObject;
 use crate::apply::simulation::{ObjectChange, Simulation};
-use crate::apply::store::ApplyStatus;
+use crate::apply::store::{ApplyStatus, Store};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
+use crate::gardener::apply::{ShootVersions, is_exported};
 use crate::linter::lint::Decision;
 use crate::linter::rules::change::removed_in_use;
 
@@ -49,6 +52,9 @@ pub(crate) fn list_decisions<'a>(
             ApplyStatus::Unchanged if result.is_shoot() => Decision::NoRequest,
             ApplyStatus::Unchanged => continue,
             _ if !(exists && result.is_shoot()) && precedes_profile() => continue,
+            _ if exists && has_assumed_versions(result, &simulation.before) => {
+                Decision::AssumedUpdate
+            }
             _ if exists => Decision::Update,
             _ => Decision::Create,
         };
@@ -71,4 +77,18 @@ pub(crate) fn list_decisions<'a>(
         }
     }
     decisions
+}
+
+/// Whether only its old manifest says which versions a Shoot runs, and the request sends them.
+fn has_assumed_versions(result: &SimulatedObject<'_>, before: &Store<'_>) -> bool {
+    let ApplyRequest { id, manifest } = result.request;
+    if !result.is_shoot()
+        || before.export(id).is_some()
+        || before.get(id).is_some_and(|stored| is_exported(stored.base.cursor()))
+    {
+        return false;
+    }
+    let kept = KeptFields::for_object(manifest, before.sources);
+    let versions = ShootVersions::read(manifest.cursor());
+    !versions.fields.iter().any(|field| kept.contains(field.path().steps()))
 }

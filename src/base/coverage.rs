@@ -9,27 +9,47 @@ pub(crate) struct GapCode {
     pub name: &'static str,
     /// With a gap, even a note rules out a green verdict.
     pub gap: Option<CoverageGap>,
+    /// Set if the file only lacks an entry in `landscapes`.
+    pub unlisted: Option<Unlisted>,
+}
+
+/// What a file is that belongs to no landscape.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Unlisted {
+    Manifest,
+    /// Part of a chart or a kustomization.
+    Source,
 }
 
 impl GapCode {
     const fn new(name: &'static str, gap: CoverageGap) -> Self {
-        Self { name, gap: Some(gap) }
+        Self { name, gap: Some(gap), unlisted: None }
     }
 
     /// Declares a code that affects the verdict only if its finding leaves the result unknown.
     pub(crate) const fn remark(name: &'static str) -> Self {
-        Self { name, gap: None }
+        Self { name, gap: None, unlisted: None }
     }
 }
 
 /// The code of a finding about a file that was not rendered.
 pub(crate) const UNRENDERED: GapCode = GapCode::remark("input/not-rendered");
+/// The same for a manifest that no landscape lists.
+pub(crate) const UNLISTED_MANIFEST: GapCode =
+    GapCode { unlisted: Some(Unlisted::Manifest), ..UNRENDERED };
+/// The same for a chart or a kustomization.
+pub(crate) const UNLISTED_SOURCE: GapCode =
+    GapCode { unlisted: Some(Unlisted::Source), ..UNRENDERED };
 /// The code of a finding about edited lines that reach no rendered object.
 pub(crate) const UNRENDERED_EDIT: GapCode =
     GapCode::new("input/unrendered-edit", CoverageGap::UnrenderedEdit);
 /// The same for a file whose other edits do, or may, change an object.
 pub(crate) const PARTLY_RENDERED_EDIT: GapCode =
     GapCode::new(UNRENDERED_EDIT.name, CoverageGap::PartlyRenderedEdit);
+/// The code of a note about a landscape without Gardener objects.
+pub(crate) const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");
+/// The same if no landscape has any.
+pub(crate) const NO_OBJECTS: GapCode = GapCode::new(EMPTY_LANDSCAPE.name, CoverageGap::NoObjects);
 /// The code of a note about commits that only the target branch has.
 pub(crate) const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
 /// The same if those commits and the change both edit a Gardener object.
@@ -113,6 +133,8 @@ pub(crate) enum CoverageGap {
     PartlyRenderedEdit,
     UnreadFile,
     UnreadDocument,
+    /// The repository has no Gardener object that cpcap can see.
+    NoObjects,
     DisplacedSubmodule,
     AmbiguousObject,
     HelmHook,
@@ -179,6 +201,7 @@ impl CoverageGap {
             | Self::SkippedSchema
             | Self::ReleaseState
             | Self::UnreadDocument
+            | Self::NoObjects
             | Self::UnrenderedEdit
             | Self::PartlyRenderedEdit
             | Self::UntracedEdit => CoverageQuestion::EditsRendered,

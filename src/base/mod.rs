@@ -12,6 +12,7 @@ pub(crate) mod grouping;
 pub(crate) mod hardware_words;
 pub(crate) mod limit;
 pub(crate) mod line_diff;
+pub(crate) mod listed_profiles;
 pub(crate) mod machine_catalog;
 pub(crate) mod memo;
 pub(crate) mod message;

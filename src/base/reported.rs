@@ -26,6 +26,8 @@ pub(crate) struct Reported {
     pub candidate: Option<Box<NameCandidate>>,
     /// The rule and place under which stored suppressions and baselines may know the finding.
     pub former: Option<(&'static str, Place)>,
+    /// A more general rule whose settings apply to the finding too.
+    pub general_rule: Option<&'static str>,
     /// The place that identifies the finding in baselines and fingerprints, if it marks another one.
     pub identity: Option<Place>,
     /// The user's files whose settings apply to a finding in rendered text.
@@ -86,9 +88,10 @@ impl Reported {
         self.fix.as_ref().or(self.candidate.as_ref().map(|candidate| &candidate.fix))
     }
 
-    /// The rule under which settings may know the finding. Usually it is the finding's own.
-    pub(crate) fn former_rule(&self) -> &'static str {
-        self.former.map_or(self.rule, |(rule, _)| rule)
+    /// The rules under which settings may know the finding. Usually each is the finding's own.
+    pub(crate) fn list_rule_names(&self) -> [&'static str; 3] {
+        let former = self.former.map_or(self.rule, |(rule, _)| rule);
+        [self.rule, former, self.general_rule.unwrap_or(self.rule)]
     }
 
     /// Returns a copy of the message with its summary.
@@ -140,6 +143,7 @@ impl From<Finding> for Reported {
             repair: None,
             candidate: None,
             former: None,
+            general_rule: None,
             identity: None,
             origin_files: Vec::new(),
             ordinal: None,

@@ -30,11 +30,18 @@ use crate::input::values;
 pub(crate) struct UnreadablePath {
     pub path: String,
     pub reason: String,
+    /// Whether it was not rendered. Then `reason` is a whole message that names it.
+    is_unrendered: bool,
 }
 
 impl UnreadablePath {
     fn new(path: impl Into<String>, reason: impl fmt::Display) -> Self {
-        Self { path: path.into(), reason: reason.to_string() }
+        Self { path: path.into(), reason: reason.to_string(), is_unrendered: false }
+    }
+
+    /// Stands for a source that the result depends on, and that was not rendered.
+    pub(crate) fn unrendered(message: String) -> Self {
+        Self { path: String::new(), reason: message, is_unrendered: true }
     }
 }
 
@@ -45,6 +52,9 @@ pub(crate) fn filter_stored(files: &[InputFile], sources: &Sources) -> Vec<Input
 
 impl fmt::Display for UnreadablePath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.is_unrendered {
+            return f.write_str(&self.reason);
+        }
         write!(f, "cannot read {}: {}", self.path, self.reason)
     }
 }

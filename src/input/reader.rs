@@ -32,6 +32,10 @@ pub(crate) struct InputReader<'a> {
     exports: ExportPlan,
     /// The warnings printed so far. Shared, so that landscapes do not repeat them.
     warned: Rc<RefCell<HashSet<String>>>,
+    /// Names the sources that the result depends on, and that were not rendered.
+    unrendered: Rc<RefCell<Vec<String>>>,
+    /// Whether the input has Kustomize patches, so that it is read as with `--render`.
+    builds_patches: bool,
 }
 
 impl<'a> InputReader<'a> {
@@ -53,6 +57,8 @@ impl<'a> InputReader<'a> {
             declared: Vec::new(),
             exclude,
             warned: Rc::default(),
+            unrendered: Rc::default(),
+            builds_patches: false,
         })
     }
 
@@ -72,9 +78,24 @@ impl<'a> InputReader<'a> {
         self.declared = names.into_iter().map(declare).collect();
     }
 
-    /// Whether a flag or the configuration file asks for rendering.
+    /// Whether a flag, the input or the configuration file asks for rendering.
     pub(crate) fn renders(&self) -> bool {
-        self.options.landscapes.is_requested() || !self.landscapes().is_empty()
+        self.renders_any_path() || !self.landscapes().is_empty()
+    }
+
+    /// Whether files select whole landscapes too, and not only directories.
+    pub(crate) fn renders_any_path(&self) -> bool {
+        self.finds_sources() || self.options.landscapes.landscape.is_some()
+    }
+
+    /// Whether it renders the sources that it finds, if no landscapes are configured.
+    pub(crate) fn finds_sources(&self) -> bool {
+        self.options.landscapes.render || self.builds_patches
+    }
+
+    /// Returns a reader that acts as with `--render`.
+    pub(crate) fn building_patches(&self) -> Self {
+        Self { builds_patches: true, unrendered: Rc::default(), ..self.clone() }
     }
 
     /// Whether a landscape has a chart, a kustomization or a deployer.
@@ -236,6 +257,23 @@ impl<'a> InputReader<'a> {
             self.warn_once(&warning, io);
         }
         Ok(gates)
+    }
+
+    /// Records that a source which the result depends on was not rendered. That fails the command,
+    /// unless it is a git hook: those get files that nobody chose, on machines without renderers.
+    pub(crate) fn report_unrendered(&self, message: &str, io: &mut Io<'_>) {
+        if self.options.skip_unrelated {
+            return self.warn_once(message, io);
+        }
+        let mut messages = self.unrendered.borrow_mut();
+        if !messages.iter().any(|known| known == message) {
+            messages.push(message.to_owned());
+        }
+    }
+
+    /// Removes and returns what [`Self::report_unrendered`] has recorded.
+    pub(crate) fn take_unrendered(&self) -> Vec<UnreadablePath> {
+        self.unrendered.take().into_iter().map(UnreadablePath::unrendered).collect()
     }
 
     pub(crate) fn warn_once(&self, warning: &str, io: &mut Io<'_>) {

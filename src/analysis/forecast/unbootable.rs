@@ -3,12 +3,14 @@
 use super::harm::{Harm, describe_step};
 use super::image_regressions::PoolComparison;
 use super::steps::{Component, UpdateStep};
-use super::{Forecast, Forecaster};
+use super::{Forecast, ForecastSubject, Forecaster};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::{Answer, FlavorMap, HardwareConflict};
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::image_selection::PoolPlacement;
 use crate::gardener::maintenance::MaintainedPool;
+use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::shoot::ImageVersion;
 
 impl<'a> Forecaster<'_, 'a> {
@@ -20,11 +22,7 @@ impl<'a> Forecaster<'_, 'a> {
         (image, version): ImageVersion<'a>,
     ) -> Option<HardwareConflict> {
         let matcher = self.catalog.matcher;
-        let machine = self.maintenance.machine(pool.machine_type)?;
-        let boot_index = self.boot_index.get_or_init(|| self.profile.index_hardware(matcher));
-        if boot_index.group(machine) == 0 {
-            return None;
-        }
+        let (machine, boot_index) = self.find_restricted_machine(pool.machine_type)?;
         let version = self.catalog.version(image, version)?;
         let build_map = || {
             let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();
@@ -44,6 +42,32 @@ impl<'a> Forecaster<'_, 'a> {
             Answer::Doubtful(conflict) if !conflict.is_misnamed_image() => Some(conflict),
             _ => None,
         }
+    }
+
+    /// Returns the versions of a pool's first update from an image that boots to one that does not.
+    pub(crate) fn find_unbootable_step(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+        index: usize,
+    ) -> Option<(&'a str, &'a str)> {
+        self.find_restricted_machine(*subject.shoot.workers.get(index)?.machine_type)?;
+        let forecast = self.forecast_optimistically(subject);
+        let steps = forecast.list_steps(Component::Image(index));
+        let (step, _) = self.find_unbootable_target(&forecast, index, &steps)?;
+        let pool = forecast.cluster.pools.get(index)?;
+        let boots_before = self.find_conflict(pool, forecast.region, step.from).is_none();
+        boots_before.then_some((step.from.1, step.target()?))
+    }
+
+    /// Finds a machine type, unless nothing is known about the images that it can boot.
+    fn find_restricted_machine(
+        &self,
+        name: &str,
+    ) -> Option<(&IndexedMachineType<'a, 'a>, &BootIndex)> {
+        let machine = self.maintenance.machine(name)?;
+        let boot_index =
+            self.boot_index.get_or_init(|| self.profile.index_hardware(self.catalog.matcher));
+        (boot_index.group(machine) != 0).then_some((machine, boot_index))
     }
 
     /// Returns the first of `steps` whose target does not boot.

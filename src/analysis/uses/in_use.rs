@@ -209,6 +209,26 @@ pub fn depends_on_shoots(
     EntryChanges::new(old, new, has_capabilities).depends_on_shoots()
 }
 
+/// Like [`depends_on_shoots`], but ignores the versions that have expired and the machine types that
+/// are unusable in `old`.
+pub(crate) fn withdraws_offer(
+    old: &CloudProfile<'_>,
+    new: &CloudProfile<'_>,
+    has_capabilities: bool,
+    now: Time,
+) -> bool {
+    let mut changes = EntryChanges::new(old, new, has_capabilities);
+    let (kubernetes, images) = index_versions(old);
+    let is_expired =
+        |version: &&ExpirableVersion<'_>| version.classification_at(now) == Classification::Expired;
+    changes.kubernetes.retain(|version, _| !kubernetes.get(version).is_some_and(is_expired));
+    changes.versions.retain(|version, _| !images.get(version).is_some_and(is_expired));
+    for machine in old.machine_types.iter().filter(|machine| machine.usable.value == Some(false)) {
+        changes.machine_types.remove(*machine.name);
+    }
+    changes.depends_on_shoots()
+}
+
 /// Whether an update can conflict with any Shoot or NamespacedCloudProfile. Most updates only add
 /// versions or change dates, and then the users of the profile need not be collected.
 pub(crate) fn may_conflict<'a>(old: &CloudProfile<'a>, new: &CloudProfile<'a>) -> bool {

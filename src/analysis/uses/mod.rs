@@ -4,6 +4,7 @@ mod collect;
 pub mod dependents;
 pub mod in_use;
 mod keys;
+pub(crate) mod maintenance_targets;
 pub mod orphaned_shoots;
 mod queries;
 pub mod required_fields;
@@ -130,6 +131,8 @@ pub struct EntryUsage<'a> {
     pub may_be_used_by_child: bool,
     /// Whether an unreadable document or field may refer to it.
     pub is_hidden: bool,
+    /// Whether maintenance has probably updated a Shoot to it, of which only a manifest is known.
+    pub is_maintenance_target: bool,
     /// Preview versions are only used when requested explicitly.
     is_preview: bool,
     /// The first Shoot that caused `may_be_used` to be set.
@@ -198,7 +201,10 @@ impl EntryUsage<'_> {
     /// Whether the list of users may be incomplete.
     #[must_use]
     pub fn is_open(&self) -> bool {
-        self.may_be_used || self.may_be_used_by_child || self.is_hidden
+        self.may_be_used
+            || self.is_maintenance_target
+            || self.may_be_used_by_child
+            || self.is_hidden
     }
 
     /// The number of distinct objects that use it. A Shoot with several pools counts once.
@@ -241,6 +247,7 @@ impl<'a> ProfileUses<'a> {
                 may_be_used: false,
                 may_be_used_by_child: false,
                 is_hidden: false,
+                is_maintenance_target: false,
                 is_preview: false,
                 first_partial_user: None,
             });

@@ -45,7 +45,7 @@ impl RuleSelection {
         self.for_files(file, &[]).find_map(|layer| layer.severity(&[rule]))
     }
 
-    /// Like [`Self::shows`]. A setting for the rule that a finding was split from covers it too.
+    /// Like [`Self::shows`]. A setting for a finding's former or more general rule covers it too.
     pub(crate) fn shows_finding(&self, finding: &Reported) -> bool {
         let names = self.list_names(finding, SelectionLayer::switches);
         self.for_finding(finding).find_map(|layer| layer.enables(&names)).unwrap_or(true)
@@ -63,23 +63,23 @@ impl RuleSelection {
 
     /// Whether an override for one of `files` has a setting for the rule of a finding.
     pub(crate) fn has_override(&self, finding: &Reported, files: &[FileId]) -> bool {
-        let names = [finding.rule, finding.former_rule()];
+        let names = finding.list_rule_names();
         self.layers.iter().any(|layer| {
             layer.files.as_ref().is_some_and(|own| files.iter().any(|file| own.contains(file)))
                 && (layer.enables(&names).is_some() || layer.severity(&names).is_some())
         })
     }
 
-    /// The rule of a finding and its former one, which no longer counts once a layer names the new one.
+    /// The rules under which a finding is known. Only its own counts once a layer names that.
     fn list_names(
         &self,
         finding: &Reported,
         names_rule: fn(&SelectionLayer, &str) -> bool,
-    ) -> [&'static str; 2] {
+    ) -> [&'static str; 3] {
         if self.for_finding(finding).any(|layer| names_rule(layer, finding.rule)) {
-            [finding.rule; 2]
+            [finding.rule; 3]
         } else {
-            [finding.rule, finding.former_rule()]
+            finding.list_rule_names()
         }
     }
 

@@ -9,6 +9,7 @@ pub(crate) mod shoot_pattern;
 use std::fmt;
 
 use crate::base::finding::Severity;
+pub use crate::base::listed_profiles::ListedProfiles;
 use crate::base::model::spelling::near;
 use crate::base::model::time::Time;
 use crate::base::release::{Behavior, GardenerRelease, SHOOT_FEATURE_GATES};
@@ -41,6 +42,8 @@ pub struct Settings {
     pub baseline: Option<Baseline>,
     /// Whether to record each object's admission result, regardless of which findings are shown.
     pub answers: bool,
+    /// Where a profile that the input lacks is known not to exist.
+    pub listed_profiles: ListedProfiles,
 }
 
 impl Settings {
@@ -58,6 +61,7 @@ impl Settings {
             silences: false,
             baseline: None,
             answers: false,
+            listed_profiles: ListedProfiles::None,
         }
     }
 }

@@ -70,7 +70,7 @@ risk_kinds! {
         "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
         "Maintenance selects the highest version, whatever its suffix. Release one version without a suffix, with a flavor for each variant; `cpcap migrate --capability` defines the capability, and `--set` assigns it to machine types. Alternatively, give each variant its own image name. Until then, classify the new versions as `preview`.";
     Unbootable = 30, "unbootable",
-        "Maintenance moves a pool to an image version that its machine type cannot boot. It fails only if `check.fail-on` lists it.",
+        "A pool gets an image that its machine type cannot boot, from its manifest or from maintenance.",
         "Correct the version's provider image, or classify the version as `preview`. `cpcap match` names the versions that run.";
     FlavorDowngraded = 22, "flavorDowngraded",
         "Maintenance moves a pool to a less preferred flavor, such as from gen2 to gen1, or without accelerated networking.",
@@ -104,7 +104,7 @@ risk_kinds! {
         "A Shoot's OIDC login accepts tokens for other audiences. It is a risk only with `check.protect.exposure`.",
         "Check which clients get tokens for the old and the new audiences, and accept the risk for the Shoot.";
     NodesFail = 25, "nodesFail",
-        "A Shoot gets a setting with which its nodes cannot start. It is a risk only with `check.protect`.",
+        "A Shoot gets a setting with which its nodes cannot start.",
         "Correct the setting that the warning `shoot/failing-nodes` names.";
     PoolOutage = 26, "poolOutage",
         "A rollout may stop every node of a pool at once. It is a risk only with `check.protect`.",
@@ -136,7 +136,7 @@ risk_kinds! {
 }
 
 impl RiskKind {
-    /// Whether the manifests ask for this effect, so that it is a risk only where the policy says so.
+    /// Whether it is a risk only where `fail-on`, `protect` or `deny-node-replacement` says so.
     pub(crate) fn is_opt_in(self) -> bool {
         matches!(
             self,
@@ -153,9 +153,9 @@ impl RiskKind {
         )
     }
 
-    /// Whether it rests on evidence about hardware, so that it is reported but fails only on request.
-    pub(crate) fn is_advisory(self) -> bool {
-        self == Self::Unbootable
+    /// Whether it fails the check without any setting. No manifest asks for nodes that cannot start.
+    pub(crate) fn fails_by_default(self) -> bool {
+        !self.is_opt_in() || self == Self::NodesFail
     }
 
     /// Whether it needs its own name or `protect.exposure`, and no broader setting implies it.

@@ -1,5 +1,5 @@
-//! Finds the pools that start on an image variant which maintenance then leaves. A new pool has no
-//! earlier forecast to be compared with, and neither has a version that its owner has just chosen.
+//! Finds the pools that maintenance moves to an image for other hardware. A new pool has no earlier
+//! forecast to be compared with, and neither has a version that its owner has just chosen.
 
 use std::collections::HashSet;
 
@@ -34,7 +34,7 @@ pub(super) fn find_lost_variants<'a>(
     let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
     let risks = details.iter().flat_map(|details| &details.risks);
     let at_risk: HashSet<_> = risks
-        .filter(|risk| risk.kind == RiskKind::VariantChanged)
+        .filter(|risk| matches!(risk.kind, RiskKind::VariantChanged | RiskKind::Unbootable))
         .flat_map(|risk| risk.pools.iter().map(|pool| (pool.at, pool.pool)))
         .collect();
     let select = |pair: &ObjectPair<'a>| {
@@ -74,13 +74,14 @@ fn examine_group(
     profile: Option<&EffectiveProfile<'_>>,
     settings: &Settings,
 ) -> Vec<Vec<NeighborHazard>> {
-    let Some(profile) = profile.filter(|profile| has_variants(profile)) else {
+    let Some(profile) = profile else {
         return group.iter().map(|_| Vec::new()).collect();
     };
     let matcher = profile.matcher(settings.preview);
     let revision = ProfileRevision::new(profile, &matcher, settings.now);
     let forecaster = revision.forecaster(settings.now);
-    group.iter().map(|shoot| examine_shoot(shoot, &revision, &forecaster)).collect()
+    let has_variants = has_variants(profile);
+    group.iter().map(|shoot| examine_shoot(shoot, &revision, &forecaster, has_variants)).collect()
 }
 
 /// Only a suffix names a variant.
@@ -94,6 +95,7 @@ fn examine_shoot<'a>(
     edited: &EditedShoot<'a>,
     profile: &ProfileRevision<'a>,
     forecaster: &Forecaster<'_, 'a>,
+    has_variants: bool,
 ) -> Vec<NeighborHazard> {
     let manifest = edited.manifest;
     let Some(written) = edited.content.shoot() else {
@@ -104,12 +106,23 @@ fn examine_shoot<'a>(
     let mut hazards = Vec::new();
     for (index, worker) in shoot.workers.iter().enumerate() {
         let pool = *worker.name;
-        if edited.pools.contains(&pool)
-            && let Some((from, to)) = forecaster.find_variant_update(subject, index)
-        {
+        if !edited.pools.contains(&pool) {
+            continue;
+        }
+        let unbootable = forecaster.find_unbootable_step(subject, index);
+        let update = match unbootable {
+            None if has_variants => forecaster.find_variant_update(subject, index),
+            _ => unbootable,
+        };
+        if let Some((from, to)) = update {
             let [name, from, to] = [pool, from, to].map(str::to_owned);
             hazards.push(NeighborHazard {
-                harm: Harm::VariantLeft { pool: name, from, to },
+                harm: Harm::VariantLeft {
+                    pool: name,
+                    from,
+                    to,
+                    is_unbootable: unbootable.is_some(),
+                },
                 place: locate_image(manifest, pool),
                 shoot: manifest.subject().clone(),
                 shoot_place: manifest.name_at(),

@@ -36,6 +36,25 @@ impl Assessment<'_> {
         })
     }
 
+    /// Whether `diff` has not read or rendered a file that its result depends on. It fails then even
+    /// without `--deny-unchecked`, unless the settings accept that kind of file.
+    pub(super) fn is_unread_source(
+        &self,
+        gap: Option<CoverageGap>,
+        content: &ItemContent<'_>,
+    ) -> bool {
+        let is_allowed = self.policy.policy.allow_missing.templates && self.is_template(content);
+        matches!(self.exit, ExitPolicy::Report { .. })
+            && gap == Some(CoverageGap::UnreadFile)
+            && !is_allowed
+    }
+
+    fn is_template(&self, content: &ItemContent<'_>) -> bool {
+        matches!(content, ItemContent::Finding(finding)
+            if self.template_gaps.contains(&finding.place.file)
+                || finding.rule == unrendered_template::RULE.name)
+    }
+
     /// Lists the values of `check.allow-missing` of which any accepts an unknown.
     fn list_missing_inputs(
         &self,
@@ -54,14 +73,15 @@ impl Assessment<'_> {
             }
             (ItemContent::Question(question), _) => match question.why {
                 OpenReason::MissingProfiles(_) => Some(MissingInput::Profiles),
-                OpenReason::NoShoots { removed: false, .. } => Some(MissingInput::Shoots),
+                OpenReason::NoShoots { removed: false, .. }
+                | OpenReason::UnnamedVersions { by_maintenance: true, .. } => {
+                    Some(MissingInput::Shoots)
+                }
                 _ => None,
             },
             _ => None,
         };
-        let is_template = matches!(content, ItemContent::Finding(finding)
-            if self.template_gaps.contains(&finding.place.file)
-                || finding.rule == unrendered_template::RULE.name);
+        let is_template = self.is_template(content);
         objects.into_iter().chain(is_template.then_some(MissingInput::Templates)).collect()
     }
 

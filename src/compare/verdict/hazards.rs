@@ -15,6 +15,7 @@ use crate::base::source::{Place, Sources};
 use crate::compare::impact::AffectedPool;
 use crate::compare::plan::{ComparedObject, Harm, ShootHazards, read_purpose};
 use crate::linter::rules::shoot::hazards::find_hazard_kind;
+use crate::linter::rules::shoot::unbootable_pool;
 
 /// The Shoots that suffer each harm, as `namespace/name`.
 #[derive(Clone, Debug, Default)]
@@ -39,6 +40,8 @@ pub(crate) struct AssessedHazard<'a> {
     pub risk: Option<(RiskKind, RiskDecision<'a>)>,
     /// The message of the lint warning that reports it.
     pub reason: Option<Message>,
+    /// The help of that warning.
+    pub help: Option<String>,
     /// The first of the Shoots.
     pub shoot: &'a Arc<Subject>,
     /// The edit to that Shoot.
@@ -109,7 +112,7 @@ impl<'a> Assessment<'a> {
         let shoots: HashMap<_, _> = shoots.into_iter().collect();
         let mut assessed = Vec::new();
         for warning in warnings {
-            let Some(harm) = find_hazard_kind(warning.rule).map(Harm::Setting) else { continue };
+            let Some(harm) = find_reported_harm(warning) else { continue };
             let name = warning.subject.qualified();
             let namesakes = shoots.get(&name).map_or(&[][..], Vec::as_slice);
             // The warning about a rendered Shoot points to a source file.
@@ -117,7 +120,11 @@ impl<'a> Assessment<'a> {
             self.summary.hazards.add(&harm, name);
             if let Some(shoot) = in_file.or(namesakes.first()) {
                 let hazard = self.assess_harm(*shoot, harm, warning.place);
-                assessed.push(AssessedHazard { reason: Some(warning.to_message()), ..hazard });
+                assessed.push(AssessedHazard {
+                    reason: Some(warning.to_message()),
+                    help: warning.help.clone(),
+                    ..hazard
+                });
             }
         }
         // The warning is the entry of a hazard that needs no approval.
@@ -195,7 +202,7 @@ impl<'a> Assessment<'a> {
                 Protection::Unprotected => {}
             }
         }
-        AssessedHazard { harm, risk, reason: None, shoot: shoot.subject, place, pools }
+        AssessedHazard { harm, risk, reason: None, help: None, shoot: shoot.subject, place, pools }
     }
 
     fn add_grouped(&mut self, hazards: Vec<AssessedHazard<'a>>) {
@@ -209,6 +216,13 @@ impl<'a> Assessment<'a> {
             self.add(hazard.category(), ItemContent::Hazard(hazard));
         }
     }
+}
+
+fn find_reported_harm(warning: &Reported) -> Option<Harm> {
+    if warning.rule == unbootable_pool::RULE.name {
+        return Some(Harm::Unbootable);
+    }
+    find_hazard_kind(warning.rule).map(Harm::Setting)
 }
 
 /// The purposes of a Shoot before and after the change.

@@ -24,6 +24,7 @@ mod shoot_edits;
 mod statements;
 mod summary;
 mod timeline;
+mod unseen_harm;
 
 use std::collections::{HashMap, HashSet};
 
@@ -222,8 +223,14 @@ impl<'a> Assessment<'a> {
             };
             assessment.add(category, ItemContent::Question(question));
         }
+        let with_unseen_harm = assessment.add_unseen_harm();
         for note in &comparison.diagnostics.notes {
             let category = match note.kind {
+                DiagnosticKind::Gap(CoverageGap::PartialFleet)
+                    if with_unseen_harm.contains(&note.finding.subject_id()) =>
+                {
+                    continue;
+                }
                 DiagnosticKind::Gap(CoverageGap::PartialFleet)
                     if fleet::depends_on_unseen_shoots(
                         &note.finding,
@@ -319,6 +326,7 @@ impl<'a> Assessment<'a> {
             }
             ItemContent::SkippedStage(..) => category == Category::Risk,
             _ if category == Category::Unknown && self.allows_missing(gap, &content) => false,
+            _ if category == Category::Unknown && self.is_unread_source(gap, &content) => true,
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);

@@ -77,10 +77,7 @@ impl<'p> LandscapePolicy<'p> {
 
     /// `pools` is empty if the affected Shoots are not in the input.
     pub(super) fn decide(self, risk: Risk, pools: &[AffectedPool<'_>]) -> RiskDecision<'p> {
-        let notice = i64::from(self.policy.forced_upgrade_days) * SECONDS_PER_DAY;
-        if risk.kind == RiskKind::ForcedUpgrade
-            && risk.date.is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
-        {
+        if risk.kind == RiskKind::ForcedUpgrade && self.has_notice(risk.date) {
             return RiskDecision::HasNotice;
         }
         // These risks arise only where the policy gates them.
@@ -100,6 +97,12 @@ impl<'p> LandscapePolicy<'p> {
             return RiskDecision::Unaccepted;
         }
         RiskDecision::Accepted(reasons)
+    }
+
+    /// Whether a date is more than `forced-upgrade-days` away. `None` is the next window.
+    pub(super) fn has_notice(self, date: Option<Time>) -> bool {
+        let notice = i64::from(self.policy.forced_upgrade_days) * SECONDS_PER_DAY;
+        date.is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
     }
 
     /// Decides on a risk that concerns no particular Shoot, so an entry with `shoots` does not apply.

@@ -9,6 +9,7 @@ mod init;
 mod loading;
 mod mentions;
 mod named;
+mod overlay_root;
 mod preview;
 mod rendering;
 mod scanning;
@@ -33,11 +34,12 @@ pub(crate) use mentions::find_unevaluated_mentions;
 pub(crate) use named::{
     NamedFiles, NamedSelection, PathRole, list_missing_profiles, load_named_files,
 };
+pub(crate) use overlay_root::has_unreachable_base;
 pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
 pub(crate) use rendering::kustomize::is_overlay;
 pub(crate) use rendering::rendered::name_manifest;
 pub(crate) use rendering::requirements::CHART_FILE;
-pub(crate) use selection::{LandscapeSelection, select_landscapes};
+pub(crate) use selection::{LandscapeSelection, UnlistedFile, select_landscapes};
 pub(crate) use workspace::Workspace;
 pub(crate) use workspace::parts::{
     LandscapePart, list_possible_users, load_parts, open_listed_tree,

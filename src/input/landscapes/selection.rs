@@ -3,11 +3,13 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use crate::base::coverage::Unlisted;
 use crate::base::source::{FileId, Sources};
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::loading::loader::SKIPPED;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use crate::input::landscapes::overlay_root::open_enclosing_tree;
 use crate::input::landscapes::workspace::{Workspace, open_work_tree};
 use crate::input::reader::InputReader;
 use crate::input::repository::is_within;
@@ -19,6 +21,19 @@ pub(crate) struct LandscapeSelection {
     pub selected: HashSet<FileId>,
     /// The paths that are not part of a landscape.
     pub other_paths: Vec<PathBuf>,
+    pub unlisted: Vec<UnlistedFile>,
+}
+
+/// A file with Gardener objects, or part of a source of them, that belongs to no landscape.
+pub(crate) struct UnlistedFile {
+    pub kind: Unlisted,
+    pub name: String,
+    /// The absolute path.
+    pub path: String,
+    /// Says how to list it.
+    pub message: String,
+    /// Whether it is in one of the paths.
+    pub is_selected: bool,
 }
 
 /// Loads the landscapes that `paths` belong to. Returns `None` if the paths should be read as plain
@@ -32,16 +47,20 @@ pub(crate) fn select_landscapes(
     mut sources: Sources,
     io: &mut Io<'_>,
 ) -> CliResult<Option<LandscapeSelection>> {
-    let is_explicit = reader.options().landscapes.is_requested();
+    let is_explicit = reader.renders_any_path();
     let cwd = io.cwd.clone();
     if !reader.renders() || !is_explicit && !paths.iter().all(|path| cwd.join(path).is_dir()) {
         return Ok(None);
     }
     let config = if reader.landscapes().is_empty() { None } else { reader.config() };
     let mut absolute: Vec<PathBuf> = paths.iter().map(|path| identify_path(&cwd, path)).collect();
-    let elsewhere = absolute.first().filter(|path| path.is_dir() && !path.starts_with(&cwd));
-    let start = config.map(|config| &config.dir).or(elsewhere).unwrap_or(&cwd);
-    let tree = open_work_tree(start, reader.options().max_file_size)?;
+    let first_directory = absolute.first().filter(|path| path.is_dir()).or(context.first());
+    let max_file_size = reader.options().max_file_size;
+    let tree = match (config, first_directory) {
+        (Some(config), _) => open_work_tree(&config.dir, max_file_size)?,
+        (None, Some(directory)) => open_enclosing_tree(directory, &cwd, max_file_size)?,
+        (None, None) => open_work_tree(&cwd, max_file_size)?,
+    };
     if paths.is_empty() {
         absolute.push(if reader.options().landscapes.landscape.is_some() {
             tree.root.clone()
@@ -93,18 +112,31 @@ pub(crate) fn select_landscapes(
     if selected.is_empty() && !is_explicit && !has_empty_release {
         return Ok(None);
     }
+    let mut unlisted = Vec::new();
     let gaps = landscapes.iter().flat_map(|landscape| &landscape.gaps);
     for gap in gaps.filter(|gap| !gap.is_repeated) {
+        let message = format!("{}; {}", gap.message, gap.help);
         if gap.code == SKIPPED {
-            return Err(CliError::input(format!("{}; {}", gap.message, gap.help)));
+            return Err(CliError::input(message));
         }
-        reader.warn_once(&format!("{}; {}", gap.message, gap.help), io);
+        let Some(kind) = gap.code.unlisted else {
+            reader.warn_once(&message, io);
+            continue;
+        };
+        let source = sources.get(gap.file);
+        unlisted.push(UnlistedFile {
+            kind,
+            name: source.name().to_owned(),
+            path: source.path().to_owned(),
+            message,
+            is_selected: absolute.iter().any(|path| Path::new(source.path()).starts_with(path)),
+        });
     }
     if !selected.is_empty() {
         landscapes
             .retain(|landscape| landscape.new.iter().any(|input| selected.contains(&input.file)));
     }
-    Ok(Some(LandscapeSelection { sources, landscapes, selected, other_paths }))
+    Ok(Some(LandscapeSelection { sources, landscapes, selected, other_paths, unlisted }))
 }
 
 fn remove_nested(directories: &mut Vec<String>) {

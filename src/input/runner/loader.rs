@@ -5,7 +5,10 @@ use std::path::{Path, PathBuf};
 
 use super::arguments::{review_named_files, skip_templates};
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
-use super::unapplied::describe_context_patches;
+use super::unapplied::{
+    describe_context_patches, describe_failed_build, describe_unapplied_patches, has_flux_patches,
+};
+use super::unlisted::separate_unlisted;
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::embedded::synchronized::add_synchronized_entries;
 use crate::analysis::landscape::InputFile;
@@ -45,6 +48,7 @@ pub(crate) struct RevisionManifests {
 }
 
 /// Loads the manifests, context, stored objects and settings of each landscape.
+#[derive(Clone)]
 pub(crate) struct Loader<'a> {
     pub(super) request: InputRequest<'a>,
     pub reader: InputReader<'a>,
@@ -86,14 +90,58 @@ impl<'a> Loader<'a> {
 
     /// Loads the files that the request names, or the landscapes that they belong to.
     pub(super) fn load(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
-        let mut landscapes = self.read_paths(io)?;
-        if let [only] = &mut landscapes[..] {
-            self.render_old(only, self.request.old, io)?;
+        let mut landscapes = self.read_manifests(io)?;
+        let mut unapplied = describe_unapplied_patches(&landscapes, &self.request, io);
+        if let Some(loader) = self.building_patches(io)
+            && (unapplied.is_some() || has_flux_patches(&landscapes[0]))
+        {
+            match loader.read_manifests(io) {
+                Ok(built) => {
+                    let unapplied = describe_unapplied_patches(&built, &self.request, io);
+                    return loader.finish(built, unapplied, io);
+                }
+                // The files still have their own findings.
+                Err(error) => unapplied = Some(describe_failed_build(&error)),
+            }
         }
         if self.request.options.skip_unrelated {
             skip_templates(&mut landscapes, io);
         }
+        self.finish(landscapes, unapplied, io)
+    }
+
+    fn read_manifests(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
+        let mut landscapes = self.read_paths(io)?;
+        if let [only] = &mut landscapes[..] {
+            self.render_old(only, self.request.old, io)?;
+        }
+        Ok(landscapes)
+    }
+
+    /// `unapplied` describes the patches that the manifests lack.
+    fn finish(
+        &self,
+        landscapes: Vec<LoadedInputs<'a>>,
+        unapplied: Option<String>,
+        io: &mut Io<'_>,
+    ) -> CliResult<Vec<LoadedInputs<'a>>> {
+        if let Some(message) = unapplied {
+            self.reader.report_unrendered(&message, io);
+        }
         self.complete(landscapes, io)
+    }
+
+    /// Returns a loader that reads the input again, as with `--render`. There is none if this one
+    /// renders already, if a pipe has been consumed, or in a git hook, which has to be quick.
+    pub(crate) fn building_patches(&self, io: &Io<'_>) -> Option<Self> {
+        let request = &self.request;
+        let arguments = [request.paths, request.with, request.old, request.profiles];
+        let has_pipe = request.names_stdin()
+            || arguments.into_iter().flatten().any(|path| is_pipe(&io.cwd.join(path)));
+        if self.reader.renders() || has_pipe || request.options.skip_unrelated {
+            return None;
+        }
+        Some(Self { reader: self.reader.building_patches(), ..self.clone() })
     }
 
     /// Loads a folder for the language server, which reports each error and carries on.
@@ -166,9 +214,14 @@ impl<'a> Loader<'a> {
         }
         let with = revisions.context;
         let paths = [revisions.context_paths, self.with.clone()].concat();
-        let (named, failures) = revisions
+        // The landscapes of compared paths have rendered their context already.
+        let is_rendered = revisions.read_context.is_some() && !self.reader.landscapes().is_empty();
+        let (mut named, failures) = revisions
             .read_context
             .unwrap_or_else(|| self.reader.read_context(&paths, &mut sources, io));
+        if !is_rendered {
+            self.build_context(&paths, &mut named, &mut sources, io);
+        }
         // Context that the change edits is compared like a manifest.
         let [in_old, in_new] = [&with.old, &with.new].map(|inputs| file_ids(inputs));
         let (mut context, changed_new): (Vec<_>, Vec<_>) =
@@ -198,9 +251,10 @@ impl<'a> Loader<'a> {
             settings::mark_create_only(self.reader.config(), &files, &mut loaded.sources);
             loaded
         });
-        let landscapes = self.complete(landscapes.collect(), io)?;
-        if let Some(note) = describe_context_patches(&landscapes, &self.request, io) {
-            io.complain(&format!("note: {note}"));
+        let mut landscapes = self.complete(landscapes.collect(), io)?;
+        if let Some(message) = describe_context_patches(&landscapes, &self.request, io) {
+            self.reader.report_unrendered(&message, io);
+            self.add_unrendered(&mut landscapes);
         }
         Ok(landscapes)
     }
@@ -231,6 +285,7 @@ impl<'a> Loader<'a> {
         io: &mut Io<'_>,
     ) -> CliResult<Vec<LoadedInputs<'a>>> {
         let request = &self.request;
+        self.add_unrendered(&mut landscapes);
         for loaded in &landscapes {
             let sizes = file_ids(&loaded.all())
                 .into_iter()
@@ -274,11 +329,19 @@ impl<'a> Loader<'a> {
         if !request.old.is_empty() {
             require_one_landscape(landscapes.iter().map(LoadedInputs::landscape), "--old")?;
         }
+        landscapes.extend(separate_unlisted(&landscapes, &self.reader));
         for loaded in &mut landscapes {
             loaded.configure(request, io)?;
         }
         load_catalogs(&self.catalogs, &mut landscapes, request, io)?;
         Ok(landscapes)
+    }
+
+    fn add_unrendered(&self, landscapes: &mut [LoadedInputs<'a>]) {
+        let unrendered = self.reader.take_unrendered();
+        for loaded in landscapes {
+            loaded.failures.extend_from_slice(&unrendered);
+        }
     }
 
     fn classify_paths(&self, io: &Io<'_>) -> NamedPaths {
@@ -340,6 +403,7 @@ impl<'a> Loader<'a> {
             failures,
             coverage: None,
             catalog_audit: None,
+            unlisted: None,
             is_partial: false,
             is_from_named_files: false,
             has_render_messages: false,
@@ -351,6 +415,11 @@ impl<'a> Loader<'a> {
 
 pub(super) fn contains_cwd(path: &Path, io: &Io<'_>) -> bool {
     normalize_path(&io.cwd).starts_with(identify_path(&io.cwd, path))
+}
+
+/// Whether a path can be read only once.
+fn is_pipe(path: &Path) -> bool {
+    path.metadata().is_ok_and(|data| !data.is_file() && !data.is_dir())
 }
 
 fn file_ids(inputs: &[InputFile]) -> HashSet<FileId> {

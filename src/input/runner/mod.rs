@@ -11,6 +11,7 @@ mod revisions;
 mod sections;
 mod stored;
 mod unapplied;
+mod unlisted;
 mod unread;
 
 use std::collections::HashSet;
@@ -37,6 +38,7 @@ use crate::input::{baseline, input_errors, settings};
 pub(crate) use loader::{Loader, RevisionManifests};
 pub(crate) use revisions::ComparedPaths;
 pub(crate) use sections::{for_each_landscape, require_one_landscape};
+pub(crate) use unapplied::describe_failed_build;
 
 /// What a command operates on. The stored objects of other kinds are only context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -173,6 +175,8 @@ pub(crate) struct LoadedInputs<'a> {
     pub settings: Settings,
     /// Shared by all landscapes. `None` without machine catalogs.
     catalog_audit: Option<Arc<catalogs::CatalogAudit>>,
+    /// The manifests below the paths that no landscape lists, if the command validates them.
+    unlisted: Option<Arc<Self>>,
 }
 
 impl LoadedInputs<'_> {
@@ -232,6 +236,7 @@ impl LoadedInputs<'_> {
         self.settings = Settings {
             gates: self.reader.configure_server(&flags, &inputs, &mut self.sources, io)?,
             provider_rules: settings::provider_rules(&provider, self.reader.config()),
+            listed_profiles: self.settings.listed_profiles.clone(),
             ..Settings::at(TimeArg::or_now(request.now, io.now))
         };
         if let Some(coverage) = &mut self.coverage {
@@ -274,6 +279,10 @@ impl LoadedInputs<'_> {
     pub(crate) fn has_stored_profile(&self) -> bool {
         let files = parse_files(&self.sources, &filter_stored(&self.context, &self.sources));
         Landscape::new(&files).items.iter().any(|item| item.body.profile().is_some())
+    }
+
+    pub(crate) fn has_stored_objects(&self) -> bool {
+        self.sources.deployment().exports.iter().any(|export| export.shoots + export.profiles > 0)
     }
 
     /// Returns the primary and context files, in that order.

@@ -2,6 +2,7 @@
 
 use super::arguments::{are_values_files, may_have_objects};
 use super::stored::find_unscoped_flag;
+use super::unapplied::find_patch;
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::messages::suggestion::suggest_landscapes;
 use crate::analysis::probes::probe_inputs;
@@ -51,10 +52,16 @@ pub(super) fn add_own_landscapes<'a>(
     {
         let names: Vec<&str> =
             selection.landscapes.iter().filter_map(LandscapeManifests::name).collect();
-        io.complain(&format!(
-            "note: the files were read without their landscapes, because {obstacle} applies to only one; {}",
+        let message = format!(
+            "the files were read without their landscapes, because {obstacle} applies to only one; {}",
             suggest_landscapes(&names)
-        ));
+        );
+        // A complete manifest has a result of its own, but a patch has none.
+        if find_patch(&plain.primary, &plain.sources, &|_| true).is_some() {
+            plain.reader.report_unrendered(&message, io);
+        } else {
+            io.complain(&format!("note: {message}"));
+        }
         plain.has_render_messages = true;
         return Ok(None);
     }

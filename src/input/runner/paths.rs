@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use super::loader::contains_cwd;
 use super::named_files::add_own_landscapes;
+use super::unapplied::find_patch;
 use super::unread::mark_chart_templates;
 use super::{LoadedInputs, Loader};
 use crate::analysis::landscape::InputFile;
@@ -18,8 +19,8 @@ use crate::host::paths::identify_path;
 use crate::host::{CliResult, Io};
 use crate::input::inputs::search_directories;
 use crate::input::landscapes::{
-    LandscapeSelection, PathRole, list_missing_profiles, object_identities, select_landscapes,
-    warn_about_unread_templates,
+    LandscapeManifests, LandscapeSelection, PathRole, list_missing_profiles, object_identities,
+    select_landscapes, warn_about_unread_templates,
 };
 use crate::input::patches::find_kustomization;
 use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
@@ -86,8 +87,9 @@ impl<'a> Loader<'a> {
         if self.request.rules.is_some() {
             probe_inputs(&mut rendered.sources);
         }
-        let shared =
+        let mut shared =
             self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
+        self.read_unlisted(rendered.unlisted, &mut shared, io);
         let landscapes = rendered
             .landscapes
             .iter()
@@ -103,7 +105,7 @@ impl<'a> Loader<'a> {
         with: &[PathBuf],
         io: &mut Io<'_>,
     ) -> Option<LandscapeSelection> {
-        if !self.request.options.landscapes.render || !self.reader.landscapes().is_empty() {
+        if !self.reader.finds_sources() || !self.reader.landscapes().is_empty() {
             return None;
         }
         let overlays: Vec<PathBuf> =
@@ -113,12 +115,7 @@ impl<'a> Loader<'a> {
         }
         let rendered =
             select_landscapes(&self.reader, paths, &overlays, Sources::default(), io).ok()??;
-        let [landscape] = &rendered.landscapes[..] else { return None };
-        let mut seen = HashSet::new();
-        let texts = landscape.new.iter().map(|input| rendered.sources.get(input.file).text());
-        if !texts.flat_map(object_identities).all(|identity| seen.insert(identity)) {
-            return None;
-        }
+        let landscape = find_unambiguous(&rendered)?;
         // Without a directory among the arguments, the current one may render what is still missing.
         if !paths.is_empty() && !paths.iter().any(|path| io.cwd.join(path).is_dir()) {
             let mut sources = rendered.sources.clone();
@@ -132,6 +129,32 @@ impl<'a> Loader<'a> {
             }
         }
         Some(rendered)
+    }
+
+    /// Replaces the files of the overlays in `paths` with their output, if that defines each object once.
+    pub(super) fn build_context(
+        &self,
+        paths: &[PathBuf],
+        context: &mut Vec<InputFile>,
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) {
+        if find_patch(context, sources, &|_| true).is_none() {
+            return;
+        }
+        let overlays: Vec<PathBuf> =
+            paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
+        let reader = self.reader.without_landscapes().building_patches();
+        // If this fails, the patches are reported wherever the result depends on them.
+        if !overlays.is_empty()
+            && let Ok(Some(rendered)) =
+                select_landscapes(&reader, &overlays, &[], sources.clone(), io)
+            && let Some(landscape) = find_unambiguous(&rendered)
+        {
+            let others = landscape.additional_context(context, &rendered.sources);
+            *context = [landscape.new.clone(), others].concat();
+            sources.add_files_of(&rendered.sources);
+        }
     }
 
     /// Returns the absolute directory that has to be built for a path, if it has a kustomization.
@@ -152,6 +175,14 @@ impl<'a> Loader<'a> {
         };
         kustomization.parent().map(Path::to_owned)
     }
+}
+
+/// Returns the only landscape, if it defines each object once.
+fn find_unambiguous(rendered: &LandscapeSelection) -> Option<&LandscapeManifests> {
+    let [landscape] = &rendered.landscapes[..] else { return None };
+    let mut seen = HashSet::new();
+    let texts = landscape.new.iter().map(|input| rendered.sources.get(input.file).text());
+    texts.flat_map(object_identities).all(|identity| seen.insert(identity)).then_some(landscape)
 }
 
 fn is_kustomization_file(path: &Path) -> bool {

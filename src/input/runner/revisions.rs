@@ -175,14 +175,14 @@ impl<'a> Loader<'a> {
         let reader = self.reader.without_landscapes();
         let overlays: Vec<PathBuf> =
             paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
-        if !self.request.options.landscapes.render || overlays.is_empty() {
+        if !self.reader.finds_sources() || overlays.is_empty() {
             return Ok(None);
         }
-        // A source that does not render leaves the files as they are, and a note names its patches.
+        // A source that does not render leaves the files as they are.
         let rendered = match select_landscapes(&reader, &overlays, &[], side.sources.clone(), io) {
             Ok(rendered) => rendered,
             Err(error) => {
-                self.reader.warn_once(&error.to_string(), io);
+                self.reader.report_unrendered(&error.to_string(), io);
                 side.has_render_messages = true;
                 None
             }

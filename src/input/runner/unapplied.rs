@@ -1,8 +1,10 @@
-//! Names the Kustomize patches that a command has read, but not applied.
+//! Names the Kustomize patches that a command has read, but not applied. Its result does not hold then.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::slice;
 
+use memchr::memmem;
 use serde_json::Value;
 
 use super::{InputRequest, LoadedInputs};
@@ -15,10 +17,15 @@ use crate::base::config::file::NAME;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
-use crate::host::Io;
+use crate::host::paths::identify_path;
+use crate::host::{CliError, Io};
 use crate::input::landscapes::{
-    contains_gardener_objects, list_missing_profiles, list_possible_users, parse_documents,
+    contains_gardener_objects, has_unreachable_base, list_missing_profiles, list_possible_users,
+    parse_documents,
 };
+
+/// The API group of a Flux Kustomization, which can have patches of its own.
+const FLUX_GROUP: &str = "kustomize.toolkit.fluxcd.io/";
 
 /// Describes a kustomization that has objects only when it is rendered, or that patches them.
 pub(super) fn describe_unapplied_patches(
@@ -35,6 +42,11 @@ pub(super) fn describe_unapplied_patches(
         .map(|patch| describe_patch(patch, loaded, io))
         .or_else(|| describe_unbuilt_directory(loaded, request, io))
         .or_else(|| describe_context_patches(landscapes, request, io))
+}
+
+/// Describes why the patches that a command has found could not be built.
+pub(crate) fn describe_failed_build(error: &CliError) -> String {
+    format!("the Kustomize patches were not applied: {error}")
 }
 
 /// Describes a patch in the context that may change an object on which the answer depends.
@@ -88,26 +100,59 @@ pub(super) fn find_patch<'s>(
     is_wanted: &dyn Fn(ObjectKind) -> bool,
 ) -> Option<&'s Source> {
     let files = || inputs.iter().map(|input| sources.get(input.file));
-    let has_kind = |text: &str| parse_documents(text).iter().filter_map(read_kind).any(is_wanted);
     let named = files().find(|source| {
         source.is_patch_of().is_some()
-            && (has_kind(source.text()) || !source.was_searched() && is_json_patch(source))
+            && (has_kind(source.text(), is_wanted)
+                || !source.was_searched() && is_json_patch(source))
     });
     named.or_else(|| {
         files().filter(|source| is_kustomization(source.path())).find(|source| {
             let documents = parse_documents(source.text());
-            let patches = list_patch_entries(&documents);
-            let mut inline =
-                patches.iter().filter_map(|patch| patch["patch"].as_str().or(patch.as_str()));
             let paths = listed_patches(source.path(), source.text(), &yaml::read(source.text()));
-            patches.iter().filter_map(|patch| read_kind(&patch["target"])).any(is_wanted)
-                || inline.any(has_kind)
+            has_patch(&documents, is_wanted)
+                || has_replacement(&documents, is_wanted)
                 || !paths.is_empty()
                     && files().any(|file| {
-                        paths.contains(&normalize_path(file.path())) && has_kind(file.text())
+                        paths.contains(&normalize_path(file.path()))
+                            && has_kind(file.text(), is_wanted)
                     })
         })
     })
+}
+
+/// Whether a search has found a Flux Kustomization that patches Gardener objects. Those may come
+/// from another repository, so that is a reason to render, but not to fail.
+pub(super) fn has_flux_patches(loaded: &LoadedInputs<'_>) -> bool {
+    let finder = memmem::Finder::new(FLUX_GROUP);
+    let mut files = loaded.primary.iter().map(|input| loaded.sources.get(input.file));
+    // The search in the text only saves parsing the other files.
+    files.any(|source| {
+        source.was_searched()
+            && finder.find(source.text().as_bytes()).is_some()
+            && parse_documents(source.text())
+                .iter()
+                .any(|object| has_patch(slice::from_ref(&object["spec"]), &|_| true))
+    })
+}
+
+/// Whether kustomizations have a patch for one of the wanted kinds, by its target or its inline text.
+fn has_patch(documents: &[Value], is_wanted: &dyn Fn(ObjectKind) -> bool) -> bool {
+    list_patch_entries(documents).into_iter().any(|patch| {
+        let inline = patch["patch"].as_str().or(patch.as_str());
+        read_kind(&patch["target"]).is_some_and(is_wanted)
+            || inline.is_some_and(|text| has_kind(text, is_wanted))
+    })
+}
+
+fn has_kind(text: &str, is_wanted: &dyn Fn(ObjectKind) -> bool) -> bool {
+    parse_documents(text).iter().filter_map(read_kind).any(is_wanted)
+}
+
+/// Whether the `replacements` of a kustomization write to one of the wanted kinds.
+fn has_replacement(documents: &[Value], is_wanted: &dyn Fn(ObjectKind) -> bool) -> bool {
+    let replacements = documents.iter().filter_map(|document| document["replacements"].as_array());
+    let targets = replacements.flatten().filter_map(|entry| entry["targets"].as_array());
+    targets.flatten().filter_map(|target| read_kind(&target["select"])).any(is_wanted)
 }
 
 fn list_patch_entries(documents: &[Value]) -> Vec<&Value> {
@@ -149,10 +194,17 @@ fn describe_unbuilt_directory(
         .flat_map(|directory| KUSTOMIZATION_FILE_NAMES.iter().map(|name| directory.join(name)));
     let file = files.find(|file| io.cwd.join(file).is_file())?;
     let mut texts = loaded.primary.iter().map(|input| loaded.sources.get(input.file).text());
-    if loaded.reader.renders() || texts.any(contains_gardener_objects) {
+    if texts.any(contains_gardener_objects) {
         return None;
     }
-    Some(format!("{} was not rendered; {}", file.display(), suggest_rendering("", loaded, io)))
+    let help = if has_unreachable_base(identify_path(&io.cwd, &file).parent()?, &io.cwd) {
+        "run cpcap in a directory or git repository that also has its bases".to_owned()
+    } else if loaded.reader.renders() {
+        return None;
+    } else {
+        suggest_rendering("", loaded, io)
+    };
+    Some(format!("{} was not rendered; {help}", file.display()))
 }
 
 fn suggest_rendering(path: &str, loaded: &LoadedInputs<'_>, io: &Io<'_>) -> String {
@@ -162,8 +214,8 @@ fn suggest_rendering(path: &str, loaded: &LoadedInputs<'_>, io: &Io<'_>) -> Stri
         suggest_landscapes(&users)
     } else if !reader.landscapes().is_empty() {
         format!("add its directory to a landscape in {NAME}, as a `kustomize` source")
-    } else if reader.renders() {
-        "name the directory of a single overlay in this repository".to_owned()
+    } else if reader.renders() || !loaded.old.is_empty() {
+        "name the directory of a single overlay, or pass the output of `kustomize build`".to_owned()
     } else if reader.config().is_some() {
         format!("pass --render, or add `landscapes` to {NAME}")
     } else {

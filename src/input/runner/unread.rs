@@ -2,7 +2,6 @@
 
 use std::path::{Path, PathBuf};
 
-use super::unapplied::describe_unapplied_patches;
 use super::{InputRequest, LoadedInputs};
 use crate::base::source::Source;
 use crate::host::Io;
@@ -58,9 +57,7 @@ pub(super) fn report_unread_input(
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
 ) {
-    let note = describe_chart(&landscapes[0], request)
-        .or_else(|| describe_unapplied_patches(landscapes, request, io));
-    if let Some(note) = note {
+    if let Some(note) = describe_chart(&landscapes[0], request) {
         drop(io.stdout.flush());
         io.complain(&format!("note: {note}"));
     }

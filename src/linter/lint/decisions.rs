@@ -12,6 +12,7 @@ use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::linter::rules::Rule;
 use crate::linter::rules::provider::already_in_parent;
+use crate::linter::rules::shoot::{unknown_image_version, unknown_kubernetes_version};
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
@@ -48,6 +49,8 @@ pub(crate) enum Decision {
     Create,
     /// It was validated as an update.
     Update,
+    /// The same, but the Shoot is only assumed to run the versions of its old manifest.
+    AssumedUpdate,
     /// It equals the stored Shoot, so nothing is validated.
     NoRequest,
     /// It is untouched, and keeps its stored parent, because a removal from that is rejected.
@@ -70,6 +73,9 @@ pub(crate) type DecisionLookup<'a> = &'a (dyn Fn(&DecodedObject<'_>) -> ObjectDe
 pub(crate) enum Condition {
     /// The simulation has validated the actual request.
     Simulated,
+    /// The profile lacks a version that the simulation has assumed the Shoot to run. The API server
+    /// keeps a version in use, so the Shoot runs another one, and the manifest cannot be applied.
+    UnlistedVersion,
     /// It assumes the new parent, which the API server rejects.
     ParentKept,
     /// The Shoot exists, and only a new one would be rejected.
@@ -86,9 +92,12 @@ impl Decision {
             // Whether a manifest can be decoded does not depend on the request.
             _ if rejection.origin == Origin::Decode => false,
             Self::Create => true,
+            Self::AssumedUpdate if is_about_unlisted_version(rejection) => {
+                return Some(Condition::UnlistedVersion);
+            }
             // The stored object can supply a missing field. A mistake that the merge only hides,
             // such as a duplicate list item, remains one.
-            Self::Update => {
+            Self::Update | Self::AssumedUpdate => {
                 rejection.origin != Origin::Static
                     || rejection.error_type == Some(ErrorType::Required)
             }
@@ -98,6 +107,11 @@ impl Decision {
         };
         is_simulated.then_some(Condition::Simulated)
     }
+}
+
+fn is_about_unlisted_version(rejection: &Reported) -> bool {
+    [unknown_kubernetes_version::RULE.name, unknown_image_version::RULE.name]
+        .contains(&rejection.rule)
 }
 
 impl ObjectDecision {

@@ -29,6 +29,7 @@ impl Implication {
     fn new(finding: &Finding, missing: Option<&MissingInput>) -> Self {
         let declared = find_declared(finding);
         if find_spec(finding.rule).is_some_and(RuleSpec::is_gap)
+            && !super::decisions::is_rejection(finding)
             || finding.severity == Severity::Warning && declared == RuleImplication::GapIfWarning
         {
             Self::Unchecked(missing.cloned())

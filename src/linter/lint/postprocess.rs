@@ -130,12 +130,11 @@ pub(super) fn build_outcome(
     tracker.record_filter(&findings, FilterReason::NotSelected);
 
     let skipped = list_skipped_documents(landscape);
+    let unparsable = count_unparsable(files);
     let summary = Summary {
-        documents: objects.len()
-            + landscape.patches.len()
-            + landscape.others.len()
-            + count_unparsable(files),
+        documents: objects.len() + landscape.patches.len() + landscape.others.len() + unparsable,
         skipped: skipped.len(),
+        unparsable,
         ignored,
         not_shown,
         ..Summary::default()

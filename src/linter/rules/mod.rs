@@ -104,6 +104,8 @@ pub enum RuleRole {
     Withdrawal,
     /// Reports a parent entry that a NamespacedCloudProfile shadows.
     Shadow,
+    /// Reports a lost value or nodes that cannot start, so a change that adds the warning fails.
+    Harm,
     /// Reports text without effect, which editors fade.
     Unused,
     /// Reports deprecated syntax, which editors strike through.
@@ -455,6 +457,9 @@ impl Rule {
     pub(crate) fn page(&self) -> String {
         let effect = match find_diagnostic_kind(self.name) {
             _ if self.severity != Severity::Warning => return self.docs.to_owned(),
+            _ if role(self.name) == Some(RuleRole::Harm) => {
+                "A change that adds this warning fails."
+            }
             DiagnosticKind::Gap(_) => "This warning turns `✓` into `?` if it bears on the change.",
             DiagnosticKind::Drift => "This warning turns `✓` into `!` if it bears on the change.",
             kind if kind.rules_out_tick() => "A change that adds this warning gets `!`, not `✓`.",

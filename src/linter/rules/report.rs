@@ -38,6 +38,7 @@ pub struct FindingBuilder {
     members: Vec<String>,
     repair: Option<Edit>,
     candidate: Option<Box<NameCandidate>>,
+    general_rule: Option<&'static str>,
 }
 
 impl FindingBuilder {
@@ -66,7 +67,13 @@ impl FindingBuilder {
             members: Vec::new(),
             repair: None,
             candidate: None,
+            general_rule: None,
         }
+    }
+
+    /// Lets the settings for a more general rule apply to the finding too.
+    pub(crate) fn special_case_of(self, rule: &'static Rule) -> Self {
+        Self { general_rule: Some(rule.name), ..self }
     }
 
     /// Starts a finding at the location of another finding about `item`.
@@ -534,6 +541,7 @@ impl<'a> Reporter<'a> {
         finding.missing_input = report.missing_input;
         finding.members = report.members;
         finding.candidate = report.candidate;
+        finding.general_rule = report.general_rule;
         if let Some(span) = report.focus
             && !span.is_elsewhere()
             && place.file == self.file

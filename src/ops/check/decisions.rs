@@ -31,7 +31,10 @@ pub(super) fn index_decisions(
         let simulated = decisions.get(&ManifestId::new(item)).copied();
         let state = states.get(&identify(item));
         // An added manifest may describe a stored Shoot.
-        let is_stored = matches!(simulated, Some(Decision::Update | Decision::NoRequest));
+        let is_stored = matches!(
+            simulated,
+            Some(Decision::Update | Decision::AssumedUpdate | Decision::NoRequest)
+        );
         let is_created = |state: &ChangeState| {
             *state == ChangeState::Added && !is_stored || item.is_create_only(sources)
         };

@@ -58,6 +58,15 @@ impl LintComparison {
             _ => 0,
         });
         for LintFinding { mut finding, condition, is_in_base } in linted.findings {
+            let is_stale = condition == Some(Condition::UnlistedVersion) && is_in_base;
+            if is_stale && finding.severity >= request.deny {
+                map.relocate(&mut finding);
+                result.errors.push(finding);
+                continue;
+            }
+            if !is_in_base && is_confirmed_loss(&finding, request) {
+                finding.severity = Severity::Error;
+            }
             // The API server may reject the edited object because of an unknown field.
             if is_in_base
                 && finding.severity < request.deny
@@ -66,7 +75,7 @@ impl LintComparison {
                 result.unlisted += 1;
                 continue;
             }
-            if condition == Some(Condition::Simulated)
+            if matches!(condition, Some(Condition::Simulated | Condition::UnlistedVersion))
                 || condition == Some(Condition::ParentKept) && !is_in_base
                 || reported.covers_admission(&finding)
             {
@@ -144,6 +153,15 @@ impl LintComparison {
     }
 }
 
+/// Whether a render has shown that a value does not arrive as it is written. A severity that the
+/// user has chosen for its rule stands.
+fn is_confirmed_loss(finding: &Reported, request: CheckRequest<'_>) -> bool {
+    finding.severity == Severity::Warning
+        && finding.field.is_root()
+        && request.sources.has_input_mistake(finding.place)
+        && request.settings.choice.finding_severity(finding).is_none()
+}
+
 /// Whether a note that a child replaces an entry of its parent repeats the webhook's `warning`.
 fn is_same_collision(note: &Reported, warning: &Reported) -> bool {
     let parent_entry = |finding: &Reported| finding.related.first().map(|label| label.place);
@@ -170,7 +188,13 @@ fn apply_condition(mut error: Reported, condition: Option<Condition>) -> Reporte
                 .summarize("an entry collides with one that its parent adds")
                 .explain("The webhook rejects the object when it is next applied")
         }
-        Some(Condition::Simulated | Condition::ParentKept | Condition::NewShoot) | None => {
+        Some(
+            Condition::Simulated
+            | Condition::UnlistedVersion
+            | Condition::ParentKept
+            | Condition::NewShoot,
+        )
+        | None => {
             return error;
         }
     };

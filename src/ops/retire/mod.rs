@@ -124,6 +124,8 @@ pub struct Retirement<'a> {
     pub are_elsewhere: bool,
     /// Whether Shoots with an omitted or partial version may use it.
     pub may_be_used: bool,
+    /// Whether maintenance has probably updated a Shoot to it, of which only a manifest is known.
+    pub is_maintenance_target: bool,
     /// The other supported versions.
     pub others: Vec<&'a str>,
     /// The configurations without an upgrade path once the version expires, whether or not a Shoot

@@ -52,7 +52,10 @@ pub(crate) fn plan_retirement<T>(
     let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let uses = snapshot.uses(now);
+    let mut uses = snapshot.uses(now);
+    if entry.what != EntryKind::MachineType {
+        uses.mark_maintenance_targets(&snapshot, now);
+    }
     let profile = select_profile(&uses.profiles, request, inputs)?;
     require_unambiguous(profile, &snapshot, inputs)?;
     let item = profile.item;
@@ -134,6 +137,7 @@ pub(crate) fn plan_retirement<T>(
         untold: usage.unreadable_fields,
         knows_shoots: usage.knows_shoots,
         may_be_used: usage.may_be_used,
+        is_maintenance_target: usage.is_maintenance_target,
         hides_objects: snapshot.input.hides_users(),
         is_highest: classification.is_some_and(|current| current == Classification::Supported)
             && is_highest_version(entry.name, &others),

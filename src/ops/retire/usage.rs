@@ -16,6 +16,7 @@ pub(super) struct EntryUsage<'a> {
     pub unreadable_fields: Vec<(&'a DecodedObject<'a>, FieldPath)>,
     pub hides_users: bool,
     pub may_be_used: bool,
+    pub is_maintenance_target: bool,
     pub knows_shoots: bool,
     /// Whether a NamespacedCloudProfile has its own machine type of this name.
     pub is_redefined: bool,
@@ -40,6 +41,9 @@ impl<'a> EntryUsage<'a> {
         let users = snapshot.users_of(profile, entry);
         let mut usage = Self {
             hides_users: profile.listed(entry).is_some_and(|entry| entry.is_hidden),
+            is_maintenance_target: profile
+                .listed(entry)
+                .is_some_and(|entry| entry.is_maintenance_target),
             knows_shoots: true,
             is_partial_fleet: describe_partial_fleet(profile.item, snapshot.sources).is_some(),
             ..Self::default()
@@ -93,6 +97,7 @@ impl<'a> EntryUsage<'a> {
 
     pub(crate) fn is_uncertain(&self) -> bool {
         self.may_be_used
+            || self.is_maintenance_target
             || self.is_partial_fleet
             || self.hides_users
             || !self.orphaned_shoots.is_empty()

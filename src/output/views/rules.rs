@@ -7,6 +7,7 @@ use serde::Serialize;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::Severity;
 use crate::linter::rules::{Rule, find_diagnostic_kind};
+use crate::linter::rules::{RuleRole, role};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -84,6 +85,7 @@ pub fn markdown(rules: &[&Rule]) -> String {
 fn name_verdict(rule: &Rule) -> &'static str {
     let kind = find_diagnostic_kind(rule.name);
     match rule.severity {
+        Severity::Warning if role(rule.name) == Some(RuleRole::Harm) => "`✗`",
         Severity::Warning if matches!(kind, DiagnosticKind::Gap(_)) => "`?`",
         Severity::Warning if kind.rules_out_tick() => "`!`",
         Severity::Warning => "`✓`",

@@ -29,7 +29,7 @@ spec: {{parent: {{kind: CloudProfile, name: a}}}}
 fn repeated(files: &[(&str, &str)]) -> Vec<(String, u64, u64)> {
     let dir = Dir::with(files);
     let line = ["lint", ".", "--select", "metadata/repeated-object", "-f", "json"];
-    let ran = dir.run(&line);
+    let ran = dir.run_with(&line, "", &[("PATH", "none")]);
     let output: Value =
         serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
     let findings = output["findings"].as_array().unwrap().iter();

@@ -604,10 +604,11 @@ fn kustomize_patches_are_not_compared_as_objects() {
             ("both go", &both, side(&[])),
             ("both come", &side(&[]), both.clone()),
         ] {
+            // The base has no kustomization, so the overlay cannot be built.
             let (verdict, code, report) = Change::new(old, &new).verdict(&[], &[]);
             assert_eq!(
                 (verdict.as_str(), code),
-                (if label == "the list changes" { "accepted" } else { "notKnown" }, 0),
+                if label == "the list changes" { ("accepted", 0) } else { ("notKnown", 2) },
                 "{directory}: {label}: {report:#}"
             );
             assert!(

@@ -149,8 +149,8 @@ fn an_image_prefix_may_be_any_matching_version() {
         (", version: 1.9.9.9", "1.4.0", SUPERSEDED),
         (", version: ''", "1.4.0", UNKNOWN),
         ("", "2.0.1", UNKNOWN),
-        // The profile defines this exact version, so it is not a prefix.
-        (", version: '12.0'", "12.0.1", ACCEPTED),
+        // The profile defines this exact version, so it is not a prefix. But maintenance updates it.
+        (", version: '12.0'", "12.0.1", UNKNOWN),
         (", version: '12.0'", "\"12.0\"", REJECTED),
     ] {
         let (verdict, may) = check_removal(&shoot("version: 1.33.1", written), version);

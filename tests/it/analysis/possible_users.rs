@@ -443,12 +443,16 @@ fn patches_may_omit_the_api_version() {
     dir.write("all/kustomization.yaml", base);
     dir.write("all/p.yaml", "kind: Shoot\nmetadata: {name: any}\nspec: {maintenance: {}}\n");
     dir.write("all/api.yaml", api());
-    let (output, code) = diff(&dir, "p.yaml", "q.yaml", "all");
-    assert_eq!((output.as_str(), code), ("accepted", 0));
-    let line = ["retire", "kubernetes", "1.32.5", "-p", "p.yaml", "--with", "all"];
-    let reported = dir.run(&line).stdout;
+    // Only a hook passes without building the patch.
+    let run = |line: &[&str]| {
+        dir.run_with(&[line, &["--skip-unrelated"]].concat(), "", &[("PATH", "none")])
+    };
+    let compared = run(&["diff", "p.yaml", "q.yaml", "--with", "all", "-f", "json"]);
+    let report: serde_json::Value = serde_json::from_str(&compared.stdout).unwrap();
+    assert_eq!((report["verdict"].as_str(), compared.exit.code()), (Some("accepted"), 0));
+    let reported = run(&["retire", "kubernetes", "1.32.5", "-p", "p.yaml", "--with", "all"]).stdout;
     assert!(reported.contains("so it can be removed"), "{reported}");
-    assert_eq!(dir.run(&["lint", "all"]).exit.code(), 0);
+    assert_eq!(run(&["lint", "all"]).exit.code(), 0);
 }
 
 /// Files with two manifests of which kubectl reads only one.

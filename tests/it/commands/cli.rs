@@ -476,7 +476,7 @@ fn a_misspelt_group_is_an_error() {
         ("v1", "Secret"),
     ] {
         let ran = lint(version, kind);
-        assert_eq!(ran.exit.code(), 0, "{version} {kind}");
+        assert_eq!(ran.exit.code(), 2, "{version} {kind}");
         assert_eq!(
             ran.stdout,
             "no profiles or Shoots were validated in 1 file, 1 document (1 skipped)\n"

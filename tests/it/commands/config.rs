@@ -381,8 +381,7 @@ fn init_writes_a_complete_template() {
     let ran = dir.run(&["init"]);
     dir.write("profile.yaml", PROFILE);
     assert_eq!(ran.exit.code(), 0);
-    assert!(ran.stdout.starts_with("wrote .cpcap.yaml\n"), "{}", ran.stdout);
-    assert!(ran.stdout.ends_with("  fail-on: [default, unbootable]\n"), "{}", ran.stdout);
+    assert_eq!(ran.stdout, "wrote .cpcap.yaml\n");
     assert_eq!(dir.run(&["lint", "profile.yaml"]).stdout, before);
     let again = dir.run(&["init"]);
     assert_eq!(again.exit.code(), 2);

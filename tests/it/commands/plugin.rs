@@ -63,7 +63,9 @@ fn both_names_give_the_same_output() {
         let plugin = run(&dir, "kubectl-cpcap", args);
         assert_eq!(plain.status.code(), plugin.status.code(), "{args:?}");
         assert_eq!(plain.stdout, plugin.stdout, "{args:?}");
-        let stderr = String::from_utf8(plain.stderr).unwrap().replace("cpcap: ", "kubectl cpcap: ");
+        let stderr = String::from_utf8(plain.stderr).unwrap();
+        let stderr =
+            stderr.replace("cpcap: ", "kubectl cpcap: ").replace("`cpcap ", "`kubectl cpcap ");
         assert_eq!(stderr, String::from_utf8(plugin.stderr).unwrap(), "{args:?}");
     }
 }

@@ -691,6 +691,9 @@ const ALL: [&str; 4] = ["-p", "profile.yaml", "--with", "shoots.yaml"];
 #[test]
 fn keeps_a_required_upgrade_target() {
     let dir = maintained();
+    // With its `uid`, the Shoot shows that maintenance has not moved it to the target yet.
+    let shoots = text_of(&dir, "shoots.yaml");
+    dir.write("shoots.yaml", shoots.replace("  name: new\n", "  name: new\n  uid: 0b5c8a0e\n"));
     let entry = ["image", "gardenlinux", "1592.8.0"];
     let ran = plan(&dir, &entry, &ALL);
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stdout);

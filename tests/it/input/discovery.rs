@@ -32,9 +32,10 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// The rules of the findings of a run, with their files.
+/// The rules of the findings of a run without renderers, with their files.
 fn found(dir: &Dir, args: &[&str]) -> Vec<(String, String)> {
-    let ran = dir.run(&[&["lint", "--level=note", "-f", "json"], args].concat());
+    let line = [&["lint", "--level=note", "-f", "json"], args].concat();
+    let ran = dir.run_with(&line, "", &[("PATH", "none")]);
     let findings = json(&ran.stdout)["findings"].as_array().unwrap().clone();
     findings
         .iter()
@@ -68,6 +69,9 @@ fn unrelated_files_are_skipped_and_counted() {
         (summary["files"].as_u64(), summary["documents"].as_u64(), summary["skipped"].as_u64()),
         (Some(16), Some(18), Some(15))
     );
+    // The overlay lacks its base, which fails the run.
+    assert_eq!(dir.run(&["lint"]).exit.code(), 2);
+    std::fs::remove_dir_all(dir.path().join("overlay")).unwrap();
     let ran = dir.run(&["lint", "--verbose"]);
     assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
     assert!(
@@ -118,6 +122,7 @@ fn possible_gardener_manifests_are_not_skipped() {
 #[test]
 fn all_commands_skip_unrelated_files() {
     let dir = mixed_directory(&[("valid.yaml", VALID)]);
+    std::fs::remove_dir_all(dir.path().join("overlay")).unwrap();
     for args in [
         &["uses", "."][..],
         &["table", "."],

@@ -399,3 +399,52 @@ fn reads_a_real_api_server() {
         );
     }
 }
+
+/// Lints one object against a cluster that has only the profile `aws`.
+fn lint_against_cluster(manifest: &str, forbids_projects: bool, flags: &[&str]) -> (Exit, String) {
+    let stored = Dir::with(&[("profile.yaml", &profile())]);
+    let projects = if forbids_projects {
+        "echo 'Error from server (Forbidden): no' >&2; exit 1".to_owned()
+    } else {
+        format!("echo '{EMPTY_LIST}'")
+    };
+    let tools = install_kubectl(&format!(
+        "case \"$2\" in cloudprofiles*) /bin/cat {}/profile.yaml ;; namespacedcloudprofiles*) {projects} ;; *) echo '{EMPTY_LIST}' ;; esac",
+        stored.path().display()
+    ));
+    let dir = Dir::with(&[("object.yaml", manifest)]);
+    let rules = "--select=shoot/unknown-profile,namespaced/unknown-parent";
+    let args = [&["lint", "--live", "-f", "compact", rules], flags].concat();
+    let ran = dir.run_with(&args, "", &[("PATH", tools.path().to_str().unwrap())]);
+    (ran.exit, ran.stdout)
+}
+
+#[test]
+fn a_profile_that_the_cluster_lacks_is_an_error() {
+    let object = |kind: &str, field: &str, reference: &str| {
+        format!(
+            "apiVersion: core.gardener.cloud/v1beta1\nkind: {kind}\n\
+             metadata: {{name: web, namespace: garden-a}}\nspec: {{{field}: {{{reference}}}}}\n"
+        )
+    };
+    let shoot = |reference: &str| object("Shoot", "cloudProfile", reference);
+    let child = |reference: &str| object("NamespacedCloudProfile", "parent", reference);
+    let own = shoot("kind: NamespacedCloudProfile, name: own");
+    for (manifest, forbids_projects, flags, is_error) in [
+        (shoot("kind: CloudProfile, name: aws"), false, &[][..], false),
+        (shoot("kind: CloudProfile, name: other"), false, &[], true),
+        (shoot("kind: CloudProfile, name: other"), true, &[], true),
+        (child("kind: CloudProfile, name: aws"), false, &[], false),
+        (child("kind: CloudProfile, name: other"), false, &[], true),
+        (own.clone(), false, &[], true),
+        (own.clone(), false, &["--namespace=garden-a"], true),
+        // The profiles of its namespace were not read.
+        (own.clone(), false, &["--namespace=garden-b"], false),
+        (own, true, &[], false),
+    ] {
+        let (exit, output) = lint_against_cluster(&manifest, forbids_projects, flags);
+        let expected = if is_error { Exit::Findings } else { Exit::Success };
+        assert_eq!(exit, expected, "{manifest} {flags:?}: {output}");
+        assert_eq!(output.contains("does not exist in the cluster"), is_error, "{output}");
+    }
+}

@@ -107,7 +107,7 @@ fn malformed_lists_are_reported() {
         for items in ["[]", "null", ""] {
             let dir = Dir::with(&[("x.yaml", &format!("{kind}items: {items}\n"))]);
             let ran = dir.run(&["lint", "x.yaml"]);
-            assert_eq!(ran.exit.code(), 0, "{}", ran.stdout);
+            assert_eq!(ran.stdout, "no profiles or Shoots were validated in 1 file, 0 documents\n");
         }
     }
 }

@@ -65,7 +65,7 @@ pub(crate) struct AllowMissing {
 
 impl Default for CheckPolicy {
     fn default() -> Self {
-        let enforced = RiskKind::ALL.iter().filter(|kind| !kind.is_opt_in() && !kind.is_advisory());
+        let enforced = RiskKind::ALL.iter().filter(|kind| kind.fails_by_default());
         Self {
             fail_on: enforced.map(|kind| kind.code()).collect(),
             protect: ProtectedShoots::default(),

@@ -33,8 +33,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
         memory_factor: memory::LINT_FACTOR,
         ..InputRequest::new(&args.input, &[])
     };
-    let loader = Loader::new(&request, io)?;
-    let DiffInputs { revisions, selected } = DiffInputs::load(args, &loader, io)?;
+    let mut loader = Loader::new(&request, io)?;
+    let DiffInputs { revisions, selected } = DiffInputs::load(args, &mut loader, io)?;
     if matches!(args.format, DiffFormat::Json | DiffFormat::Html) {
         let names = revisions.landscapes.iter().map(LandscapeManifests::name);
         require_one_landscape(names, "this output format")?;

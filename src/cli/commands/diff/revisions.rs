@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::source::FileId;
+use crate::base::coverage::UNRENDERED;
+use crate::base::source::{FileId, GapEffect};
 use crate::cli::commands::diff::args::DiffArgs;
 use crate::host::paths::{identify_path, normalize_path};
 use crate::host::{CliError, CliResult, Io};
@@ -12,7 +13,7 @@ use crate::input::inputs::absolute_name;
 use crate::input::landscapes::{Workspace, is_overlay, list_possible_users};
 use crate::input::reader::InputReader;
 use crate::input::repository::{Commit, FileTree, Repository};
-use crate::input::runner::{ComparedPaths, Loader, RevisionManifests};
+use crate::input::runner::{ComparedPaths, Loader, RevisionManifests, describe_failed_build};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {
@@ -22,7 +23,28 @@ pub(super) struct DiffInputs {
 }
 
 impl DiffInputs {
-    pub(crate) fn load(args: &DiffArgs, loader: &Loader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
+    /// Replaces `loader` with one that renders, if the plain files do not show the whole change.
+    pub(crate) fn load(
+        args: &DiffArgs,
+        loader: &mut Loader<'_>,
+        io: &mut Io<'_>,
+    ) -> CliResult<Self> {
+        let inputs = Self::read(args, loader, io)?;
+        if inputs.has_unrendered_source()
+            && let Some(building) = loader.building_patches(io)
+        {
+            match Self::read(args, &building, io) {
+                Ok(built) => {
+                    *loader = building;
+                    return Ok(built);
+                }
+                Err(error) => loader.reader.report_unrendered(&describe_failed_build(&error), io),
+            }
+        }
+        Ok(inputs)
+    }
+
+    fn read(args: &DiffArgs, loader: &Loader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
         let mut inputs = Self::default();
         let reader = &loader.reader;
         // Configured context is read from the revision if it exists there; `--with` always from disk.
@@ -33,6 +55,11 @@ impl DiffInputs {
             None => inputs.load_paths(&args.paths, loader, io)?,
         }
         Ok(inputs)
+    }
+
+    fn has_unrendered_source(&self) -> bool {
+        let mut gaps = self.revisions.landscapes.iter().flat_map(|landscape| &landscape.gaps);
+        gaps.any(|gap| gap.code.name == UNRENDERED.name && gap.effect != GapEffect::Note)
     }
 
     fn load_git(
@@ -127,7 +154,7 @@ impl DiffInputs {
             .all(|root| root.is_dir())
             .then(|| roots.map(|root| FileTree::from_directory(&root, options.max_file_size)));
         if let Some([old, new]) = &trees
-            && options.landscapes.is_requested()
+            && reader.renders_any_path()
             && are_checkouts([old, new], reader, io)?
         {
             let mut workspace =

@@ -31,8 +31,8 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     }
     let proposal = propose_landscapes(&io.cwd, io);
     let policy = format_policy(&proposal);
-    let settings = format!("{}{policy}", proposal.inputs);
-    let text = format_file(&proposal.inputs, &policy);
+    let settings = format!("{}{}", proposal.inputs, policy.as_deref().unwrap_or_default());
+    let text = format_file(&proposal.inputs, policy.as_deref().unwrap_or("#check:\n"));
     match disk::create_new(&io.cwd.join(NAME), text.as_bytes()) {
         Ok(()) => {}
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => return Err(exists()),
@@ -45,7 +45,9 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     }
     if !args.quiet {
         writeln!(io.stdout, "wrote {NAME}")?;
-        write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
+        if !settings.is_empty() {
+            write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
+        }
         if !proposal.templates.is_empty() {
             io.complain(&format!(
                 "warning: cpcap cannot evaluate {}. To have the resulting objects checked, render \
@@ -88,51 +90,57 @@ fn format_file(inputs: &str, policy: &str) -> String {
     format!("{}\n\n{POLICY_COMMENT}{policy}{POLICY_EXAMPLES}", paragraphs.join("\n\n"))
 }
 
-/// Returns the `check` section.
-fn format_policy(proposal: &Proposal) -> String {
-    let mut lines = Vec::new();
-    let mut allowed = Vec::from_iter(proposal.missing.map(|missing| missing.setting));
-    let explanation = proposal.missing.map(|missing| {
-        format!(
-            "# This repository has no {}. A change that depends on them passes with `?`.",
-            missing.names
-        )
-    });
-    if let Some(explanation) = &explanation {
+/// Returns the `check` section. A setting that lets a harmful change pass on a guess is a comment.
+fn format_policy(proposal: &Proposal) -> Option<String> {
+    let mut lines = describe_missing_input(proposal);
+    if !proposal.create_only.is_empty() {
         lines.extend([
-            explanation.as_str(),
-            "# For a complete check, remove this exception and run it with --live or --stored FILE.",
+            "# These look like examples or test clusters. If their Shoots are created anew for every"
+                .to_owned(),
+            "# run, validate each edit as a new Shoot. A downgrade then passes.".to_owned(),
+            format!("#create-only: [{}]", proposal.create_only.join(", ")),
         ]);
     }
-    if !proposal.templates.is_empty() {
+    if proposal.has_production_shoots {
         lines.extend([
+            "# Removing a pool or a Shoot, or hibernating it, is a risk for these Shoots."
+                .to_owned(),
+            "# With `exposure`, so is dropping the ACL or changing a login audience.".to_owned(),
+            "protect: {purposes: [production], exposure: true}".to_owned(),
+        ]);
+    }
+    (!lines.is_empty()).then(|| format!("check:\n  {}\n", lines.join("\n  ")))
+}
+
+/// Returns the lines of `allow-missing`.
+fn describe_missing_input(proposal: &Proposal) -> Vec<String> {
+    let mut comments = Vec::new();
+    let mut allowed = Vec::new();
+    if proposal.missing.profiles {
+        comments.extend([
+            "# This repository has no CloudProfiles. A change that depends on them passes with `?`.",
+            "# For a complete check, remove this exception and run it with --live or --stored FILE.",
+        ]);
+        allowed.push("profiles");
+    }
+    if !proposal.templates.is_empty() {
+        comments.extend([
             "# With `templates`, an edit to a template that cpcap cannot evaluate passes with `?`.",
             "# An edit to a file that such a template reads may go unnoticed.",
         ]);
         allowed.push("templates");
     }
-    let allow_missing = format!("allow-missing: [{}]", allowed.join(", "));
+    if proposal.missing.shoots {
+        comments.extend([
+            "# This repository has no Shoots, so removing or replacing what they may use fails, unless",
+            "# you pass --live or --stored FILE. Allowing `shoots` lets any such change pass with `?`.",
+        ]);
+    }
+    let mut lines: Vec<String> = comments.into_iter().map(str::to_owned).collect();
     if !allowed.is_empty() {
-        lines.push(&allow_missing);
+        lines.push(format!("allow-missing: [{}]", allowed.join(", ")));
+    } else if proposal.missing.shoots {
+        lines.push("#allow-missing: [shoots]".to_owned());
     }
-    let create_only = format!("create-only: [{}]", proposal.create_only.join(", "));
-    if !proposal.create_only.is_empty() {
-        lines.extend([
-            "# These look like examples or test clusters, so each edit is validated as a new Shoot.",
-            "# Remove a pattern if its Shoots keep running: a downgrade would pass.",
-            &create_only,
-        ]);
-    }
-    if proposal.has_production_shoots {
-        lines.extend([
-            "# Removing a pool or a Shoot, or hibernating it, is a risk for these Shoots.",
-            "# With `exposure`, so is dropping the ACL or changing a login audience.",
-            "protect: {purposes: [production], exposure: true}",
-        ]);
-    }
-    lines.extend([
-        "# Also fail if maintenance moves a pool to an image that its machine type cannot boot.",
-        "fail-on: [default, unbootable]",
-    ]);
-    format!("check:\n  {}\n", lines.join("\n  "))
+    lines
 }

@@ -125,7 +125,7 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  No findings at or above the --deny severity
   1  Findings at or above that severity, or --diff printed a fix
-  2  Invalid usage, or a file could not be read or written
+  2  Invalid usage, nothing was validated, or a file could not be read, rendered or written
 
 Examples:
   cpcap lint profile.yaml

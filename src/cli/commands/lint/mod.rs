@@ -115,6 +115,10 @@ fn lint_and_report(
     let LintResult { mut outcome, mut implications, to_fix, budget } =
         lint_landscapes(args, landscapes, io)?;
     loaded.require_fitting_catalogs()?;
+    let is_void = has_validated_nothing(args, landscapes, &outcome);
+    if args.write_baseline && is_void {
+        return Err(CliError::input(suggest_input(landscapes)));
+    }
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
     }
@@ -130,8 +134,6 @@ fn lint_and_report(
             io,
         )?
     } else {
-        *last_line = suggest_stored_profile(args, landscapes, &outcome);
-
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
         let mut sources = sources.clone();
         move_to_origins(&mut outcome, &mut implications, &mut sources);
@@ -155,21 +157,37 @@ fn lint_and_report(
             sizes::print_sizes(landscape, io);
         }
     }
+    if is_void && exit == Exit::Success {
+        // An unreadable file is the better explanation.
+        *last_line = loaded.failures.is_empty().then(|| suggest_input(landscapes));
+        return Ok(Exit::Failure);
+    }
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
-/// Returns the next step if the only profiles are stored, and therefore context by default.
-fn suggest_stored_profile(
+/// Whether the run says nothing about any object. A git hook may, because nobody chose its files.
+fn has_validated_nothing(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
     outcome: &LintOutcome,
-) -> Option<String> {
+) -> bool {
+    // These options also validate the stored objects.
     let checks_upgrade = args.target_gardener.is_some() || args.target_kubernetes.is_some();
-    if !outcome.summary.validated_nothing() || checks_upgrade || args.display.quiet {
-        return None;
-    }
-    let has_profile = landscapes.iter().any(LoadedInputs::has_stored_profile);
-    has_profile.then(|| "note: to validate a stored profile, name it with --profile".to_owned())
+    !outcome.summary.has_objects()
+        && !args.input.skip_unrelated
+        && !(checks_upgrade && landscapes.iter().any(LoadedInputs::has_stored_objects))
+}
+
+/// Says how to give a run something to validate.
+fn suggest_input(landscapes: &[LoadedInputs<'_>]) -> String {
+    let advice = if landscapes.iter().any(LoadedInputs::has_stored_profile) {
+        "to validate a stored profile, name it with --profile"
+    } else if landscapes[0].reader.landscapes().is_empty() {
+        "pass a profile or Shoot, run `cpcap init` to set up a chart, or allow this with --skip-unrelated"
+    } else {
+        "check the paths and the `landscapes` setting, or allow this with --skip-unrelated"
+    };
+    format!("nothing was validated; {advice}")
 }
 
 pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {

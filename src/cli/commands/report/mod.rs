@@ -74,7 +74,8 @@ fn write_report(
     let filters = TableFilters::default();
     let options =
         ProfilePageOptions { kind: TableKind::Versions, filters: &filters, now, quiet: args.quiet };
-    let uses = snapshot.uses(now);
+    let mut uses = snapshot.uses(now);
+    uses.mark_maintenance_targets(&snapshot, now);
     let profiles = snapshot
         .input
         .items

@@ -316,7 +316,7 @@ fn guard_removal(
     edits: &mut PendingEdits,
 ) -> CliResult<()> {
     let is_rendered = plan.profile.source.rendered_from().is_some()
-        || args.inputs.input.landscapes.render
+        || loaded.reader.finds_sources()
         || !loaded.reader.landscapes().is_empty() && paths.is_empty();
     if !args.edit.write || plan.removal.is_none() || is_rendered {
         return Ok(());

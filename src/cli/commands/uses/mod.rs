@@ -49,6 +49,7 @@ fn show_uses(
     let sources = &loaded.sources;
 
     let mut uses = snapshot.uses(loaded.settings.now);
+    uses.mark_maintenance_targets(snapshot, loaded.settings.now);
     for profile in &mut uses.profiles {
         profile.asked &= loaded.selection.includes(profile.item);
     }

@@ -32,7 +32,11 @@ pub(crate) fn add_potential_risks(
     };
     let mut risks = merge_risks(details.changes.iter().filter_map(find_risk));
     risks.extend(details.releases.iter().filter_map(ShootRisk::for_release));
-    if risks.is_empty() || revision.has_shoots(object.item) {
+    if risks.is_empty() && details.changes.is_empty() {
+        return None;
+    }
+    details.lacks_shoots = !revision.has_shoots(object.item);
+    if risks.is_empty() || !details.lacks_shoots {
         return None;
     }
     details.releases.retain(|release| {

@@ -17,7 +17,9 @@ use crate::base::revisions::Revisions;
 use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind, find_potential_risk};
 use crate::compare::plan::LossOwner;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removes_entries};
+use crate::compare::plan::pairs::objects::{
+    ComparedRevisions, ObjectPair, removes_entries, removes_offered_entries,
+};
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
 use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
 use crate::gardener::maintenance::Strategy;
@@ -25,6 +27,9 @@ use crate::gardener::maintenance::Strategy;
 const MAX_LISTED: usize = 3;
 const READ_ALL_HELP: &str = "check with the right to list Shoots in all namespaces, or pass an \
                              export of them with `--stored`";
+const RETIRED_ENTRIES: &str =
+    "the removed entries have expired or are unusable, but a Shoot may still use them";
+const REMOVED_ENTRIES: &str = "a Shoot outside the input may use the removed entries";
 /// The fields below `spec` whose change replaces nodes outside maintenance.
 const NODE_FIELDS: [&[&str]; 3] = [
     &["caBundle"],
@@ -68,7 +73,10 @@ pub(crate) fn find_unseen_users<'a>(
             continue;
         };
         // An open question or an error says the same about these.
-        if removes_entries(pair) && !after.has_shoots(item) || object.is_removed_in_use() {
+        let lacks_shoots = !after.has_shoots(item);
+        if lacks_shoots && removes_offered_entries(pair, revisions.settings.now)
+            || object.is_removed_in_use()
+        {
             continue;
         }
         let changes: Vec<_> = details.changes.iter().chain(in_projects).collect();
@@ -76,6 +84,10 @@ pub(crate) fn find_unseen_users<'a>(
             let Revisions { old, new } = profiles.transpose()?;
             describe_rollout(&old.profile, &new.profile, revisions.settings.now)
                 .or_else(|| describe_replaced_images(&changes, new.artifacts.is_some()))
+        });
+        let rollout = rollout.or_else(|| {
+            let effect = if lacks_shoots { RETIRED_ENTRIES } else { REMOVED_ENTRIES };
+            removes_entries(pair).then(|| effect.to_owned())
         });
         let Some(namespaces) = describe_partial_fleet(item, sources) else {
             // With `--live`, the namespace of this NamespacedCloudProfile was read.

@@ -11,7 +11,9 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileOb
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
 use crate::base::config::Settings;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::time::Time;
 use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
@@ -598,6 +600,20 @@ fn find_orphan_risks<'m>(
 
 /// Whether a profile loses something that Shoots may use.
 pub(crate) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
+    has_removal(pair, &in_use::depends_on_shoots)
+}
+
+/// Like [`removes_entries`], but only for the entries that the base still offers.
+pub(crate) fn removes_offered_entries(pair: &ObjectPair<'_>, now: Time) -> bool {
+    has_removal(pair, &|old, new, has_capabilities| {
+        in_use::withdraws_offer(old, new, has_capabilities, now)
+    })
+}
+
+/// Takes the old and the new profile, and whether the latter has capability definitions.
+type RemovalTest<'t> = &'t dyn Fn(&CloudProfile<'_>, &CloudProfile<'_>, bool) -> bool;
+
+fn has_removal(pair: &ObjectPair<'_>, removes: RemovalTest<'_>) -> bool {
     let is_child =
         |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
     match (
@@ -611,8 +627,7 @@ pub(crate) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
             let has_capabilities =
                 !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
             // Admission checks the provider type on every Shoot update.
-            in_use::depends_on_shoots(old, new, has_capabilities)
-                || *old.provider_type != *new.provider_type
+            removes(old, new, has_capabilities) || *old.provider_type != *new.provider_type
         }
         _ => false,
     }

@@ -163,8 +163,9 @@ pub(crate) fn partition_findings(
     drifted_versions: &DriftedVersions,
 ) -> (Vec<Reported>, Diagnostics) {
     let has_role = |finding: &Reported, role| rules::role(finding.rule) == Some(role);
-    let (unchecked, checked): (Vec<_>, Vec<_>) =
-        findings.into_iter().partition(|finding| has_role(finding, RuleRole::Unchecked));
+    let (unchecked, checked): (Vec<_>, Vec<_>) = findings.into_iter().partition(|finding| {
+        has_role(finding, RuleRole::Unchecked) && !lint::decisions::is_rejection(finding)
+    });
     let (mut rejections, notes): (Vec<_>, Vec<_>) =
         checked.into_iter().partition(|finding| finding.severity == Severity::Error);
     // Rejections that require a change to another object come first. If the object lacks a

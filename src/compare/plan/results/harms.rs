@@ -27,6 +27,8 @@ pub(crate) enum Harm {
         /// Whether this change starts the rollout.
         is_rolling: bool,
     },
+    /// A lint rule reports that a pool's machine type cannot boot its image or disks.
+    Unbootable,
     /// A lint rule reports the setting.
     Setting(HazardKind),
     /// The profile's `providerConfig` no longer has an entry that the Shoot reads.
@@ -36,6 +38,8 @@ pub(crate) enum Harm {
         pool: String,
         from: String,
         to: String,
+        /// Whether the machine type is known not to boot the target.
+        is_unbootable: bool,
     },
     /// The node limit is below the sum of the pools' maximums.
     AutoscalingCapped {
@@ -52,7 +56,7 @@ pub(crate) enum Harm {
 }
 
 impl Harm {
-    /// The risk that it is in a protected Shoot.
+    /// The risk that it is in a protected Shoot, or if `fail-on` lists it.
     pub(crate) fn risk(&self) -> Option<RiskKind> {
         match self {
             Self::RangesBlocked(_)
@@ -64,6 +68,9 @@ impl Harm {
             Self::AudienceChanged => Some(RiskKind::AudienceChanged),
             Self::PoolStops { .. } => Some(RiskKind::PoolOutage),
             Self::Setting(HazardKind::FailingNodes) => Some(RiskKind::NodesFail),
+            Self::Unbootable | Self::VariantLeft { is_unbootable: true, .. } => {
+                Some(RiskKind::Unbootable)
+            }
             Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
             Self::Setting(_)
             | Self::EntryLost(_)

@@ -40,12 +40,15 @@ pub enum OpenReason {
     },
     /// An entry is removed together with the objects that use it, which must be deleted first.
     RemovedUsers,
-    /// Shoots that omit or abbreviate a version may be running one that is removed.
+    /// Shoots whose manifests do not show their exact version may be running one that is removed.
     UnnamedVersions {
         /// Descriptions of the removed versions.
         versions: Vec<String>,
         /// Whether these are image versions of worker pools, rather than Kubernetes versions.
         by_pools: bool,
+        /// Whether maintenance has probably updated them to it. Otherwise they omit or abbreviate
+        /// their version.
+        by_maintenance: bool,
     },
     /// Relevant values could not be read. Holds their paths and objects.
     Unreadable(Vec<String>),

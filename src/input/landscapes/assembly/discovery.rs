@@ -102,7 +102,9 @@ pub(crate) fn discover(
         }
         skipped.extend(undeployed[side].iter().cloned());
         for directory in directories {
-            let manifests = discover_manifests(loader, revision, directory, skipped.clone());
+            let mut skipped = skipped.clone();
+            skipped.extend(list_bases_of_others(loader, revision, directory, directories));
+            let manifests = discover_manifests(loader, revision, directory, skipped);
             shared[side].manifests.extend(manifests);
         }
     }
@@ -203,6 +205,24 @@ fn find_conflicting(
         landscape_name(if is_unique { last } else { root })
     };
     conflicting.iter().map(|root| ((*root).to_owned(), name(root))).collect()
+}
+
+/// Lists the files that the kustomizations of the other `directories` build on. A base that is named
+/// beside its overlay is not deployed on its own.
+fn list_bases_of_others(
+    loader: &mut ManifestLoader<'_>,
+    revision: Revision<'_>,
+    directory: &str,
+    directories: &[String],
+) -> Vec<String> {
+    let is_apart = |other: &&String| !is_within(other, directory) && !is_within(directory, other);
+    let mut files = Vec::new();
+    for other in directories.iter().filter(is_apart) {
+        for root in loader.inventory(revision, other).root_kustomizations() {
+            files.extend(root.inputs.iter().filter(|path| is_within(path, directory)).cloned());
+        }
+    }
+    files
 }
 
 fn discover_manifests(

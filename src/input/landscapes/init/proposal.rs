@@ -64,11 +64,10 @@ const UNNAMED: &str = "/";
 pub(crate) struct Proposal {
     /// The `landscapes` section as YAML, or the `stored` setting if nothing has to be rendered.
     pub inputs: String,
-    /// Set if only profiles or only Shoots were found.
-    pub missing: Option<MissingKinds>,
+    pub missing: MissingKinds,
     /// The templates and scripts with Gardener objects that cpcap cannot evaluate.
     pub templates: Vec<String>,
-    /// The patterns for `check.create-only`, as YAML.
+    /// The patterns to suggest for `check.create-only`, as YAML.
     pub create_only: Vec<String>,
     /// Whether any Gardener object is visible, or may be once a renderer is installed.
     pub has_objects: bool,
@@ -205,7 +204,8 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
             || plain_objects.iter().any(|object| object.0 == kind)
     };
     // A source that was not rendered may have the other half.
-    let missing = if remarks.is_empty() { name_missing_kinds(&has) } else { None };
+    let missing =
+        if remarks.is_empty() { find_missing_kinds(&has) } else { MissingKinds::default() };
     remarks.splice(0..0, describe_undeployed(&left_out));
     remarks.extend(tried_values.into_values().flatten());
     if let Some(remark) = describe_unassigned(&exports, &stored) {
@@ -241,23 +241,19 @@ fn describe_undeployed(files: &[&String]) -> Option<String> {
 }
 
 /// The kinds that a repository needs for a complete check, but does not have.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(crate) struct MissingKinds {
-    /// The value for `check.allow-missing`.
-    pub setting: &'static str,
-    pub names: &'static str,
+    pub profiles: bool,
+    pub shoots: bool,
 }
 
-fn name_missing_kinds(has: &dyn Fn(ObjectKind) -> bool) -> Option<MissingKinds> {
-    let (setting, names) = match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
-        (false, true) => ("profiles", "CloudProfiles"),
-        (true, false) => ("shoots", "Shoots"),
-        (false, false) if has(ObjectKind::NamespacedCloudProfile) => {
-            ("profiles, shoots", "CloudProfiles or Shoots")
-        }
-        _ => return None,
-    };
-    Some(MissingKinds { setting, names })
+/// A repository without any Gardener object lacks no half.
+fn find_missing_kinds(has: &dyn Fn(ObjectKind) -> bool) -> MissingKinds {
+    let has_objects = ObjectKind::ALL.into_iter().any(has);
+    MissingKinds {
+        profiles: has_objects && !has(ObjectKind::CloudProfile),
+        shoots: has_objects && !has(ObjectKind::Shoot),
+    }
 }
 
 /// Plain manifests are one landscape, unless they repeat an object.

@@ -1,4 +1,4 @@
-//! Finds the Shoots for which `cpcap init` proposes `check.create-only` or `check.protect`.
+//! Finds the Shoots for which `cpcap init` suggests `check.create-only` or proposes `check.protect`.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -31,7 +31,7 @@ impl NamedLoader<'_> {
                     .extend(part.filter(|part| self.renders_from_context(part, &needs.missing)));
                 if candidates.len() > 1 {
                     let names: Vec<&str> = users.iter().map(|user| &*user.config.name).collect();
-                    self.note = Some(format!(
+                    self.unrendered.insert(format!(
                         "the profile in --with was not rendered, because several landscapes use it; {}",
                         suggest_landscapes(&names)
                     ));

@@ -1,4 +1,4 @@
-//! Decides whether a source that does not render stops the command, or only gets a warning.
+//! Decides whether a source that does not render stops the command, or is only left out.
 
 use super::NamedLoader;
 use super::needs::{Need, Needs};
@@ -8,7 +8,7 @@ use crate::host::{CliError, CliResult};
 use crate::input::landscapes::workspace::parts::{LandscapePart, PartFailure};
 
 impl NamedLoader<'_> {
-    /// Fails if a renderer rejects a named input. A source that is unavailable, or only context, gets a warning.
+    /// Fails if a renderer rejects a named input. A source that is unavailable, or only context, is left out.
     pub(super) fn report_failures(
         &mut self,
         part: &mut LandscapePart,
@@ -38,13 +38,13 @@ impl NamedLoader<'_> {
                 return Err(CliError::operation(failure.error));
             }
             if !names.is_empty() {
-                self.warnings.insert(format!(
+                self.unrendered.insert(format!(
                     "skipped the objects of {}: {}",
                     names.join(", "),
                     failure.error.error
                 ));
             } else if is_used || !inputs.is_empty() {
-                self.warnings
+                self.unrendered
                     .insert(format!("skipped a source that may have a profile: {}", failure.error));
             }
         }

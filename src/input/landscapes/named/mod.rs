@@ -124,6 +124,7 @@ pub(crate) fn load_named_files(
         tree: &tree,
         listed_context: HashSet::new(),
         warnings: BTreeSet::new(),
+        unrendered: BTreeSet::new(),
         note: None,
     };
     let outlines = || landscapes.iter().filter_map(|landscape| landscape.files.as_ref());
@@ -163,8 +164,11 @@ pub(crate) fn load_named_files(
     }
     needs.possible_bases.retain(|file| !selection.replaced.contains(file));
     loader.note_written_bases(&needs.possible_bases, &landscapes);
-    let NamedLoader { warnings, note, .. } = loader;
-    selection.has_messages = !warnings.is_empty() || note.is_some();
+    let NamedLoader { warnings, unrendered, note, .. } = loader;
+    selection.has_messages = !warnings.is_empty() || !unrendered.is_empty() || note.is_some();
+    for message in &unrendered {
+        reader.report_unrendered(message, io);
+    }
     for warning in &warnings {
         reader.warn_once(warning, io);
     }
@@ -187,6 +191,8 @@ struct NamedLoader<'a> {
     /// The files of a landscape that a search for context has found.
     listed_context: HashSet<FileId>,
     warnings: BTreeSet<String>,
+    /// Names the sources that the result depends on, and that were not rendered.
+    unrendered: BTreeSet<String>,
     /// Says how to select one of the landscapes that were not rendered.
     note: Option<String>,
 }
@@ -225,7 +231,7 @@ impl NamedLoader<'_> {
 
     /// Names a base that the answer reads without the changes of its overlays.
     fn note_written_bases(&mut self, bases: &[FileId], landscapes: &[Outline<'_>]) {
-        if self.note.is_some() || !self.warnings.is_empty() {
+        if !self.warnings.is_empty() || !self.unrendered.is_empty() {
             return;
         }
         let mut users = Vec::new();

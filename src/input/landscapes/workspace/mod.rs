@@ -10,7 +10,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::file::{
     Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME,
 };
-use crate::base::coverage::GapCode;
+use crate::base::coverage::{EMPTY_LANDSCAPE, NO_OBJECTS};
 use crate::base::progress::{Count, Step};
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
@@ -55,8 +55,6 @@ use crate::input::repository::{
 };
 use crate::input::settings;
 use crate::ops::check::UnreadContent;
-
-const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
@@ -337,23 +335,27 @@ impl<'a> Workspace<'a> {
         load_removed(&mut self.loader, &directory, landscape, &remaining)
     }
 
-    /// A repository in which nothing is visible passes, but must not look as if it had been checked.
-    fn note_missing_objects(&mut self, landscapes: &[LandscapeManifests]) {
+    /// A repository in which nothing is visible passes, but with a gap.
+    fn note_missing_objects(&mut self, landscapes: &mut [LandscapeManifests]) {
         let has_objects = |landscape: &LandscapeManifests| {
             let mut manifests = landscape.new.iter().chain(&landscape.old);
             manifests.any(|input| {
                 !object_identities(self.loader.sources.get(input.file).text()).is_empty()
-            }) || landscape.gaps.iter().any(|gap| {
-                gap.code == EMPTY_LANDSCAPE || gap.effect == GapEffect::Blocking || gap.is_template
-            })
+            }) || landscape
+                .gaps
+                .iter()
+                .any(|gap| gap.effect == GapEffect::Blocking || gap.is_template)
         };
         if !landscapes.iter().any(has_objects) {
+            for landscape in landscapes {
+                landscape.gaps.retain(|gap| gap.code != EMPTY_LANDSCAPE);
+            }
             let message =
                 "cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot in this repository";
             let help = format!(
                 "list their sources under `landscapes` in {NAME}, or render them and use `cpcap check --rendered`"
             );
-            self.loader.add_note("", EMPTY_LANDSCAPE, message.to_owned(), &help);
+            self.loader.add_note("", NO_OBJECTS, message.to_owned(), &help);
         }
     }
 

@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use super::live::ClusterCoverage;
 use crate::analysis::landscape::export::{ExportedObject, is_export};
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::deployment::{ExportSummary, OwnedObjectKey};
+use crate::base::listed_profiles::ListedProfiles;
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
@@ -28,8 +30,7 @@ pub(super) struct LoadedExport {
     pub shoots: InputFile,
     pub profiles: InputFile,
     pub objects: Vec<ExportedObject>,
-    /// The namespaces that were read, unless they are all.
-    pub namespaces: Option<Vec<String>>,
+    pub coverage: ClusterCoverage,
 }
 
 /// The objects of a landscape that were read from ordinary input files.
@@ -66,7 +67,7 @@ impl ManifestIndex {
                 shoots: input,
                 profiles: input,
                 objects: keys.map(|key| ExportedObject { key, identity }).collect(),
-                namespaces: None,
+                coverage: ClusterCoverage::default(),
             });
         }
         let current: HashSet<FileId> = current.iter().map(|input| input.file).collect();
@@ -147,7 +148,11 @@ impl ManifestIndex {
         let mut ordered: Vec<_> = exports.iter().copied().chain(inline).collect();
         ordered.stable_sort_by_key(|(precedence, _)| *precedence);
         for (precedence, export) in ordered {
-            let mut summary = ExportSummary::new(&export.name, export.namespaces.clone());
+            let ClusterCoverage { namespaces, profiles } = export.coverage.clone();
+            if profiles != ListedProfiles::None {
+                loaded.settings.listed_profiles = profiles;
+            }
+            let mut summary = ExportSummary::new(&export.name, namespaces);
             for ExportedObject { key, identity } in &export.objects {
                 let is_shoot = key.is_shoot();
                 let file = if is_shoot { export.shoots } else { export.profiles }.file;

@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use super::relay::StderrRelay;
 use crate::analysis::garden::{INFO_NAME, INFO_NAMESPACE};
 use crate::analysis::landscape::export::{ExportError, ExportReader};
+use crate::base::listed_profiles::ListedProfiles;
 use crate::base::model::object::GROUP;
 use crate::host::Io;
 use crate::host::process::{ProcessError, stream_output};
@@ -133,6 +134,14 @@ pub(super) struct LiveQuery<'a> {
     pub manifest_namespaces: BTreeSet<&'a str>,
 }
 
+/// How much of the cluster was read.
+#[derive(Clone, Default)]
+pub(super) struct ClusterCoverage {
+    /// The namespaces whose Shoots were read, unless they are all.
+    pub namespaces: Option<Vec<String>>,
+    pub profiles: ListedProfiles,
+}
+
 #[derive(Clone, Copy)]
 pub(super) enum Scope<'a> {
     /// The namespace of the kubeconfig context, or none for a cluster-scoped kind.
@@ -166,10 +175,9 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
         }
     }
 
-    /// Reads what the query needs. Returns the namespaces whose Shoots were read, unless they are
-    /// all.
-    pub(super) fn read(&mut self, query: &LiveQuery<'_>) -> Result<Option<Vec<String>>, LiveError> {
-        let namespaces = self.read_profiles_and_shoots(query)?;
+    /// Reads what the query needs.
+    pub(super) fn read(&mut self, query: &LiveQuery<'_>) -> Result<ClusterCoverage, LiveError> {
+        let coverage = self.read_profiles_and_shoots(query)?;
         if query.needs_shoots {
             let resource = format!("controllerregistrations.{GROUP}");
             self.get_if_available(&[&resource], Scope::Default);
@@ -179,7 +187,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
             let scope = Scope::Namespace(INFO_NAMESPACE);
             self.get_if_available(&["configmap", INFO_NAME], scope);
         }
-        Ok(namespaces)
+        Ok(coverage)
     }
 
     /// Reads objects that not every garden has, and not every user may read.
@@ -196,7 +204,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
     fn read_profiles_and_shoots(
         &mut self,
         query: &LiveQuery<'_>,
-    ) -> Result<Option<Vec<String>>, LiveError> {
+    ) -> Result<ClusterCoverage, LiveError> {
         self.get("cloudprofiles", Scope::Default)?;
         let selected = BTreeSet::from_iter(&self.args.kube_namespaces);
         if !selected.is_empty() {
@@ -206,18 +214,23 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
                 }
                 self.get(NAMESPACED_PROFILES, Scope::Namespace(namespace))?;
             }
-            return Ok(Some(selected.into_iter().cloned().collect()));
+            let names: Vec<String> = selected.into_iter().cloned().collect();
+            let profiles = ListedProfiles::InNamespaces(names.clone());
+            return Ok(ClusterCoverage { namespaces: Some(names), profiles });
         }
         let namespaces = if query.needs_shoots { self.get_permitted(SHOOTS, query)? } else { None };
-        match self.get_permitted(NAMESPACED_PROFILES, query) {
+        let profiles = match self.get_permitted(NAMESPACED_PROFILES, query) {
             // A missing NamespacedCloudProfile is also reported with each Shoot that needs it.
-            Err(error) if error.is_forbidden() => self.io.complain(
-                "warning: --live: you may not list NamespacedCloudProfiles in all namespaces; \
-                 select yours with --namespace",
-            ),
-            result => drop(result?),
-        }
-        Ok(namespaces)
+            Err(error) if error.is_forbidden() => {
+                self.io.complain(
+                    "warning: --live: you may not list NamespacedCloudProfiles in all namespaces; \
+                     select yours with --namespace",
+                );
+                ListedProfiles::InNamespaces(Vec::new())
+            }
+            result => result?.map_or(ListedProfiles::All, ListedProfiles::InNamespaces),
+        };
+        Ok(ClusterCoverage { namespaces, profiles })
     }
 
     /// Reads all namespaces, or else those of the context and the manifests that the user may list.

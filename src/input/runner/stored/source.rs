@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use super::identity::{LoadedExport, ManifestIndex};
-use super::live::{Kubectl, LiveQuery};
+use super::live::{ClusterCoverage, Kubectl, LiveQuery};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::export::{
     ExportError, ExportFile, ExportReader, ExportSection, KnownRevisions, MAX_BYTES, merge_files,
@@ -62,8 +62,7 @@ struct ExportLabel {
     /// The name in locations.
     file_name: String,
     path: String,
-    /// The namespaces that were read, unless they are all.
-    namespaces: Option<Vec<String>>,
+    coverage: ClusterCoverage,
 }
 
 impl ExportLabel {
@@ -72,7 +71,7 @@ impl ExportLabel {
             name: name.to_owned(),
             file_name: name.to_owned(),
             path: path.to_owned(),
-            namespaces: None,
+            coverage: ClusterCoverage::default(),
         }
     }
 }
@@ -189,14 +188,14 @@ impl<'r> ExportSource<'r> {
             ExportInput::Cluster => {
                 let mut kubectl = Kubectl::new(&options.stored, reader, io);
                 let namespaces = self.indexes.iter().flat_map(ManifestIndex::namespaces);
-                let namespaces = kubectl.read(&LiveQuery {
+                let coverage = kubectl.read(&LiveQuery {
                     needs_shoots: self.needs_shoots,
                     needs_version: self.needs_version,
                     manifest_namespaces: namespaces.collect(),
                 });
                 return Ok(Some(ExportLabel {
                     name: kubectl.cluster_name(),
-                    namespaces: namespaces.map_err(CliError::operation)?,
+                    coverage: coverage.map_err(CliError::operation)?,
                     ..ExportLabel::new(LIVE_FILE_NAME, LIVE_FILE_NAME)
                 }));
             }
@@ -317,7 +316,7 @@ fn add_files(
             shoots: add(export.shoots, true),
             name: label.name,
             objects: export.objects,
-            namespaces: label.namespaces,
+            coverage: label.coverage,
         }));
     }
     Ok(added)

@@ -206,6 +206,7 @@ fn describe_shifted_line(
     if Symptom::of(finding) == Some(Symptom::UnknownField) {
         finding.former = Some((finding.rule, finding.place));
         finding.rule = misplaced_field::RULE.name;
+        finding.general_rule = Some(unknown_field::RULE.name);
     }
     set_repair(finding, correction, lines);
     true

@@ -1,8 +1,9 @@
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::MissingInput;
+use crate::linter::rules::shoot::unknown_profile::{report_nonexistent, suggest_input};
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 
-// Not an admission error: the parent may exist in the cluster.
+// It is an admission error only if the cluster was read, because the parent may exist there.
 rule! {
     name: "namespaced/unknown-parent",
     summary: "A NamespacedCloudProfile's parent is not in the input.",
@@ -25,20 +26,20 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .and_then(|known| known.get(messages::closest_match(*name, known.keys().copied())?));
     let names = view.known.into_iter().flat_map(|known| known.keys().copied());
     let did_you_mean = messages::did_you_mean(messages::closest_matches(*name, names));
-    let report = FindingBuilder::new(
-        name.span,
-        "spec.parent.name",
-        format!(
+    let path = "spec.parent.name";
+    let (report, advice) = if view.own.settings.listed_profiles.covers(ObjectKind::CloudProfile, "")
+    {
+        report_nonexistent(ObjectKind::CloudProfile, name, path)
+    } else {
+        let message = format!(
             "the parent {kind} {} is not in the input, so cpcap did not check overrides, \
              capabilities or the merged result",
             messages::quoted(*name)
-        ),
-    )
-    .value(*name)
-    .help(format!(
-        "{did_you_mean}add the {kind} to the input, or use `--with FILE`, `--stored FILE` or \
-         `--live`"
-    ));
+        );
+        let report = FindingBuilder::new(name.span, path, message).value(*name);
+        (report, suggest_input(ObjectKind::CloudProfile))
+    };
+    let report = report.help(format!("{did_you_mean}{advice}"));
     let intended =
         view.known.and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
     let report = edit::propose_reference(report, view.own.item.text, name, intended);

@@ -32,7 +32,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     );
     reporter.report(
         FindingBuilder::new(tree.span(key), "", message)
-            .help("pass `--render` to validate the patched objects"),
+            .help("to validate the patched objects, lint the overlay's directory"),
     );
 }
 

@@ -3,7 +3,7 @@ use crate::base::model::shape::ShapeKind;
 use crate::gardener::field_support::join_advice;
 use crate::linter::rules::schema::location::enclosing_objects;
 use crate::linter::rules::schema::lookup::{self, CorrectLocation};
-use crate::linter::rules::schema::{describe_workaround, select_problems};
+use crate::linter::rules::schema::{describe_workaround, select_problems, unknown_field};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
@@ -63,6 +63,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             format!("{workaround} (checked against {})", super::describe_decoder(view, problem))
         });
         let report = FindingBuilder::new(problem.span, &problem.field, message)
+            .special_case_of(&unknown_field::RULE)
             .value(name)
             .help(join_advice(Some(help), workaround).unwrap_or_default());
         reporter.report(match intended {

@@ -7,6 +7,7 @@ rule! {
     origin: Documented,
     severity: Warning,
     verdict: Hazard,
+    role: Harm,
     check: ShootError,
     scope: Part,
 }

@@ -67,7 +67,7 @@ mod skipped_rotation;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;
-mod unbootable_pool;
+pub(crate) mod unbootable_pool;
 pub(crate) mod unchecked_extension;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;

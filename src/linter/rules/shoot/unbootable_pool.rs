@@ -15,6 +15,7 @@ rule! {
     origin: Design,
     severity: Warning,
     verdict: Mistake(WrongImage),
+    role: Harm,
     check: Shoot(check),
     reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume"] },
 }

@@ -1,8 +1,11 @@
 use crate::analysis::embedded::SYNCHRONIZED_HELP;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::finding::{Origin, Severity};
 use crate::base::message::Message;
+use crate::base::model::cursor::Spanned;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
 use crate::base::reported::MissingInput;
 use crate::linter::rules::shoot::view::ProfileLookup;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
@@ -76,6 +79,26 @@ pub(super) fn find_profile_of_other_kind<'a>(
     view.referred.named(ObjectKind::NamespacedCloudProfile, *reference.name, namespace)
 }
 
+pub(crate) fn suggest_input(kind: ObjectKind) -> String {
+    let kind = kind.as_str();
+    format!("add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`")
+}
+
+/// Returns the error for a reference to a profile that the cluster lacks, and the advice for it.
+pub(crate) fn report_nonexistent(
+    kind: ObjectKind,
+    name: Spanned<&str>,
+    path: impl Into<FieldPath>,
+) -> (FindingBuilder, String) {
+    let kind = kind.as_str();
+    let message = format!("the {kind} {} does not exist in the cluster", messages::quoted(*name));
+    let report = FindingBuilder::new(name.span, path, message)
+        .value(*name)
+        .severity(Severity::Error)
+        .origin(Origin::Admission);
+    (report, format!("correct the name, or add the manifest of the {kind} to the input"))
+}
+
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let (reference, problem) = match view.profile {
         ProfileLookup::Unread { rest: Some((profile, _)), .. } => {
@@ -93,13 +116,18 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     };
     let by_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
     let kind = by_kind.as_str();
-    let message =
-        Message::new(format!("the {kind} {} {problem}", messages::quoted(*reference.name)))
-            .append(", so cpcap did not check the Shoot against it");
-    let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
-        .value(*reference.name);
-    let pass =
-        format!("add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`");
+    let namespace = *view.item.object.meta.namespace;
+    let is_rejected = matches!(view.profile, ProfileLookup::Absent(_))
+        && view.settings.listed_profiles.covers(by_kind, namespace);
+    let (report, pass) = if is_rejected {
+        report_nonexistent(by_kind, reference.name, view.reference_path())
+    } else {
+        let message =
+            Message::new(format!("the {kind} {} {problem}", messages::quoted(*reference.name)))
+                .append(", so cpcap did not check the Shoot against it");
+        let report = FindingBuilder::new(reference.name.span, view.reference_path(), message);
+        (report.value(*reference.name), suggest_input(by_kind))
+    };
     if let ProfileLookup::NoParent(_, no_parent) = view.profile {
         let parent = MissingInput::Profile(ObjectKind::CloudProfile, no_parent.parent.to_owned());
         return reporter.report(report.help(pass).missing_input(parent));
@@ -109,7 +137,6 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return reporter.report(report.also_in(meant.name_at(), label).help(KIND_HELP));
     }
     // A NamespacedCloudProfile can be used only within its namespace.
-    let namespace = *view.item.object.meta.namespace;
     if by_kind.namespaced()
         && let Some(other) = view.referred.anywhere(by_kind, *reference.name)
     {

@@ -10,6 +10,7 @@ rule! {
     origin: Input,
     severity: Warning,
     verdict: Mistake(WrongValue),
+    role: Harm,
     check: Apply,
 }
 

@@ -10,6 +10,7 @@ rule! {
     origin: Input,
     severity: Warning,
     verdict: Mistake(NoEffect),
+    role: Harm,
     check: Apply,
 }
 

@@ -251,6 +251,14 @@ impl MigratedProfile<'_> {
         progress
     }
 
+    /// Whether this migration defines a capability.
+    fn is_added(&self, name: &str) -> bool {
+        let defines = |profile: &CloudProfile<'_>| {
+            profile.machine_capabilities.iter().any(|definition| *definition.name == name)
+        };
+        defines(self.own) && !self.original.is_some_and(defines)
+    }
+
     fn restricts_machine_types(&self, definition: &CapabilityDefinition<'_>) -> bool {
         let mut machine_types = self.own.machine_types.iter().chain(self.root.machine_types.iter());
         machine_types.any(|machine| restricts(&machine.capabilities, definition))
@@ -275,14 +283,15 @@ impl MigratedProfile<'_> {
         let restricts_types = self.restricts_machine_types(definition);
         let restricts_flavors = self.restricts_flavors(definition);
         let row = meaning.find_row();
-        if versions.is_empty() || !restricts_types && !restricts_flavors {
+        if versions.is_empty() || !self.is_added(name) && !restricts_types && !restricts_flavors {
             return None;
         }
         let patterns = list_unlabeled_patterns(self.own, meaning);
         let options =
             patterns.iter().map(|pattern| format!("--set-image '{name}=VALUE:{pattern}'"));
         Some(Remark {
-            is_open: restricts_types && row.is_some_and(|row| row.is_advised || restricts_flavors),
+            is_open: self.is_added(name)
+                || restricts_types && row.is_some_and(|row| row.is_advised || restricts_flavors),
             details: ", so Gardener admits every machine type there".to_owned(),
             summary: format!(
                 "the capability {} of {} is unknown",

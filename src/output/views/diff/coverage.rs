@@ -124,6 +124,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
         CoverageGap::DisplacedSubmodule
+        | CoverageGap::NoObjects
         | CoverageGap::ChangedTarget
         | CoverageGap::MissingTarget => "path",
         CoverageGap::AmbiguousObject
@@ -154,6 +155,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             format!("cpcap has no rules for an extension of {subject}")
         }
         CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
+        CoverageGap::NoObjects => "cpcap found no profile or Shoot to check".to_owned(),
         CoverageGap::UnreadDocument => format!("part of {subject} could not be parsed"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
         CoverageGap::UnrenderedEdit => {

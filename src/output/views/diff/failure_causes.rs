@@ -16,6 +16,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{Change, ChangeValue, ImpactCause, ImpactKind, Lifecycle};
+use crate::compare::plan::NO_SHOOTS;
 use crate::compare::plan::{ComparedObject, OpenQuestion, OpenReason};
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect, name_subject,
@@ -56,9 +57,10 @@ pub(crate) fn summarize_cause<'a>(
 
 fn summarize_gap(finding: &Reported, sources: &Sources) -> String {
     let summary = finding.summary();
-    if finding.subject.kind.is_some() {
+    // Without Shoots, the summary names the edited entry.
+    if finding.subject.kind.is_some() && finding.rule != NO_SHOOTS {
         format!("for {}, {summary}", name_subject(&finding.subject))
-    } else if is_about_repository(finding) {
+    } else if is_about_repository(finding) || finding.rule == NO_SHOOTS {
         summary.to_owned()
     } else {
         format!("at {}, {summary}", shorten_path(&sources.place_of(finding.place)))
@@ -78,6 +80,9 @@ fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
             "Shoots may use {subject} through {}, which the input lacks",
             join_truncated(profiles, 1, 2)
         ),
+        OpenReason::UnnamedVersions { versions, by_maintenance: true, .. } => {
+            format!("{} is removed, but probably in use", join_truncated(versions, 1, 2))
+        }
         OpenReason::UnnamedVersions { versions, .. } => format!(
             "{subject} loses {}, which Shoots without a full version may use",
             join_truncated(versions, 1, 2)

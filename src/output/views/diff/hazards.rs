@@ -46,6 +46,7 @@ pub(crate) fn describe_harm(
             let when = if *is_rolling { "" } else { " in the next rollout" };
             format!("all{count} nodes of {shoots} (pool {pool}) may stop at once{when}")
         }
+        Harm::Unbootable => format!("nodes of {shoots} cannot boot"),
         Harm::Setting(HazardKind::FailingNodes) => format!("nodes of {shoots} cannot start"),
         Harm::Setting(HazardKind::FailingReconciliation) => {
             format!("every reconciliation of {shoots} fails")
@@ -62,8 +63,9 @@ pub(crate) fn describe_harm(
         Harm::AutoscalingCapped { limit } => format!(
             "the autoscaler of {shoots} stops at a node count of {limit}, although the pools allow more"
         ),
-        Harm::VariantLeft { pool, from, to } => format!(
-            "maintenance moves {shoots} (pool {pool}) from {from} to {to}, for other hardware"
+        Harm::VariantLeft { pool, from, to, is_unbootable } => format!(
+            "maintenance moves {shoots} (pool {pool}) from {from} to {to}, {}",
+            if *is_unbootable { "which does not boot" } else { "for other hardware" }
         ),
         Harm::EntryLost(role) => format!("{shoots} {loses} {} {}", role.noun, role.name),
         Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
@@ -93,7 +95,9 @@ pub(super) fn summarize_cause<'a>(hazard: &'a AssessedHazard<'_>) -> &'a str {
         Harm::AudienceChanged => "`audiences` or `clientID` changes",
         Harm::IssuersDropped(_) => "`serviceAccountConfig` drops the issuer",
         Harm::PoolStops { .. } => "`maxUnavailable` and `maxSurge` permit that",
-        Harm::Setting(_) => hazard.reason.as_ref().map_or("a setting changes", Message::summary),
+        Harm::Unbootable | Harm::Setting(_) => {
+            hazard.reason.as_ref().map_or("a setting changes", Message::summary)
+        }
         Harm::ProtectionRemoved | Harm::MonitoringRemoved => "`spec.purpose` changes",
         Harm::AutoscalingCapped { .. } => "`maxNodesTotal` or the size of a pool changes",
         Harm::VariantLeft { .. } => "the pool gets a version that maintenance does not keep",
@@ -138,7 +142,10 @@ pub(super) fn describe_hazard(
         entry.add_affected(&hazard.pools, context.sources, context.expand);
     }
     entry.add_detail("reason", hazard.reason.as_ref().map(|reason| reason.text.clone()));
-    entry.add_detail("help", suggest_remedy(&hazard.harm).map(str::to_owned));
+    entry.add_detail(
+        "help",
+        hazard.help.clone().or(suggest_remedy(&hazard.harm).map(str::to_owned)),
+    );
     if let Some((kind, decision)) = &hazard.risk {
         entry.add_detail("risk", Some(kind.code().to_owned()));
         entry.add_detail("accepted", describe_acceptance(context, *kind, decision));
@@ -177,6 +184,7 @@ fn build_anchor(harm: &Harm) -> String {
         Harm::AllPoolsTainted => "taints",
         Harm::EntryLost(role) => return format!("entry {} {}", role.noun, role.name),
         Harm::AutoscalingCapped { .. } => "node limit",
+        Harm::Unbootable => "boot",
         Harm::Setting(_) => "setting",
         Harm::ProtectionRemoved => "protection",
         Harm::MonitoringRemoved => "monitoring",

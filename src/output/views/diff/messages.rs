@@ -48,7 +48,13 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
                 name_list(profiles, "NamespacedCloudProfile", false),
             )
         }
-        OpenReason::UnnamedVersions { versions, by_pools } => format!(
+        OpenReason::UnnamedVersions { versions, by_pools, by_maintenance: true } => format!(
+            "{subject}: the change removes {} ({places}), to which maintenance has probably updated \
+             {} ({users}). Use --live or --stored to see what runs, or let the version expire first",
+            messages::join_with_and(versions),
+            count_users(if *by_pools { "worker pool" } else { "Shoot" }),
+        ),
+        OpenReason::UnnamedVersions { versions, by_pools, .. } => format!(
             "{subject}: the change removes {} ({places}). This may affect {} whose exact version is \
              unknown ({users}). Set the full version in the manifest, or use Shoots exported \
               from the cluster",
@@ -66,7 +72,7 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
             if question.is_in_one_file() {
                 "Keep only one definition"
             } else {
-                "Keep each landscape in its own directory"
+                "Keep each landscape in its own directory, or run `cpcap init` to list them"
             },
         ),
     }

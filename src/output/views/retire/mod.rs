@@ -106,8 +106,10 @@ pub struct RetireReport<'a> {
     pub hides_users: bool,
     /// Whether the input contains Shoots from the profile's landscape.
     pub knows_shoots: bool,
-    /// Whether Shoots with an omitted or partial version may use it.
+    /// Whether Shoots may use it whose manifests do not show the version that they run.
     pub may_be_used: bool,
+    #[serde(skip)]
+    pub is_maintenance_target: bool,
     /// The other supported versions, as targets for a manual upgrade.
     pub others: &'a [&'a str],
     /// The removal from NamespacedCloudProfiles, if that is the next edit.
@@ -311,7 +313,8 @@ impl<'a> RetireReport<'a> {
             dangling: plan.dangling.iter().copied().map(object).collect(),
             hides_users: plan.hides_users,
             knows_shoots: plan.knows_shoots,
-            may_be_used: plan.may_be_used,
+            may_be_used: plan.may_be_used || plan.is_maintenance_target,
+            is_maintenance_target: plan.is_maintenance_target,
             others: &plan.others,
             children_removal: edit(RetirementState::InUse),
             removal: edit(RetirementState::Removable),
@@ -437,7 +440,13 @@ impl<'a> RetireReport<'a> {
                     .to_owned(),
             );
         }
-        if self.may_be_used {
+        if self.is_maintenance_target {
+            lines.push(
+                "Maintenance has probably updated Shoots to it, which their manifests do not show. \
+                 Use --live or --stored to see what they run."
+                    .to_owned(),
+            );
+        } else if self.may_be_used {
             lines.push(
                 "Shoots with an omitted or partial version may also use it; their manifests \
                  do not show the stored version."

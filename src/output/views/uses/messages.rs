@@ -83,16 +83,23 @@ pub(super) fn entry_name(entry: &EntryUsage<'_>) -> String {
 
 const MAY_BE_USED: &str = "may be used by Shoots that do not specify a full version";
 
+const MAINTAINED: &str = "may be used by Shoots that maintenance has updated";
+
 const HIDDEN: &str = "may be used by unreadable or incomplete objects";
 
 const BY_CHILD: &str = "may be used by Shoots whose NamespacedCloudProfile is not in the input";
 
 /// The reasons why usage can be uncertain, from narrowest to broadest.
-pub(super) const UNCERTAINTY_NOTES: [&str; 3] = [MAY_BE_USED, BY_CHILD, HIDDEN];
+pub(super) const UNCERTAINTY_NOTES: [&str; 4] = [MAINTAINED, MAY_BE_USED, BY_CHILD, HIDDEN];
 
 /// Returns the broadest reason why an entry's usage is uncertain.
 pub(super) fn uncertainty_note(entry: &EntryUsage<'_>) -> Option<&'static str> {
-    let reasons = [entry.may_be_used, entry.may_be_used_by_child, entry.is_hidden];
+    let reasons = [
+        entry.is_maintenance_target,
+        entry.may_be_used,
+        entry.may_be_used_by_child,
+        entry.is_hidden,
+    ];
     let mut reasons = UNCERTAINTY_NOTES.into_iter().zip(reasons).rev();
     reasons.find_map(|(note, applies)| applies.then_some(note))
 }

@@ -153,8 +153,8 @@ fn diff_names_an_unrendered_patch_in_every_format() {
     commit(&dir);
     dir.write("versions.yaml", profile.replace("1.32.9", "1.32.10"));
     for format in crate::common::formats("diff") {
-        let ran = dir.run(&["diff", "--git", "HEAD", "--deny-unchecked", "-f", &format]);
-        assert_eq!(ran.exit.code(), 1, "{format}");
+        let ran = dir.run_with(&["diff", "--git", "HEAD", "-f", &format], "", &[("PATH", "none")]);
+        assert_eq!(ran.exit.code(), 2, "{format}");
         assert!(ran.stdout.contains("versions.yaml can affect Gardener objects"), "{}", ran.stdout);
     }
 }

@@ -210,11 +210,17 @@ fn advises_against_boolean_capabilities() {
         }
         advice.to_string()
     };
-    let given = ["--capability", "fast=true,false", "--set", "fast=true:m"];
+    let given =
+        ["--capability=fast=true,false", "--set=fast=true:m", "--set-image=fast=true,false:*"];
     assert!(advice(&given).contains("is a yes/no flag with the values"));
-    let given = ["--capability", "supportsNVMe=a,b", "--set", "supportsNVMe=a:m"];
+    let given = [
+        "--capability=supportsNVMe=a,b",
+        "--set=supportsNVMe=a:m",
+        "--set-image=supportsNVMe=a,b:*",
+    ];
     assert!(advice(&given).contains("looks like a yes/no flag"));
-    let given = ["--capability", "boot=tpm,no-tpm", "--set", "boot=tpm:m"];
+    let given =
+        ["--capability=boot=tpm,no-tpm", "--set=boot=tpm:m", "--set-image=boot=tpm,no-tpm:*"];
     assert!(advice(&given).contains("has the negated value `no-tpm`"));
     let given = [
         "--capability=storage=NVMe,SCSI",

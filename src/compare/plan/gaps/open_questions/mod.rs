@@ -10,7 +10,7 @@ use crate::analysis::resolution::references::refers_to_profile;
 use crate::analysis::uses::UsageIndex;
 use crate::base::source::Place;
 use crate::compare::plan::pairs::objects::{
-    ComparedRevisions, ObjectPair, removed_objects, removes_entries,
+    ComparedRevisions, ObjectPair, removed_objects, removes_entries, removes_offered_entries,
 };
 use crate::compare::plan::pairs::selection::FileSelection;
 use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
@@ -53,14 +53,15 @@ pub(crate) fn find_open_questions<'a>(
         if !orphans.is_empty() {
             questions.push(OpenQuestion::missing_profiles(item, &orphans));
         }
+        let had_shoots = pair.old.is_some_and(|old| before.has_shoots(old));
         if after.has_shoots(item) {
             let users = old_uses
                 .as_ref()
                 .and_then(|uses| find_removed_users(pair, &removed, uses, revisions));
             questions.extend(users.map(|users| question(OpenReason::RemovedUsers, users)));
-        } else {
+        } else if had_shoots || removes_offered_entries(pair, revisions.settings.now) {
             let reason = OpenReason::NoShoots {
-                removed: pair.old.is_some_and(|old| before.has_shoots(old)),
+                removed: had_shoots,
                 elsewhere: items.iter().any(|shoot| refers_to_profile(shoot, item)),
             };
             questions.push(question(reason, Vec::new()));

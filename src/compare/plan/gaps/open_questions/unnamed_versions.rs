@@ -1,11 +1,14 @@
 //! Finds removed versions that existing Shoots may be running without specifying them.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::uses::in_use::{self, RemovedVersions};
+use crate::analysis::uses::maintenance_targets::{
+    MaintenanceTarget, find_maintenance_targets, may_have_been_maintained,
+};
 use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::Shoot;
@@ -15,7 +18,7 @@ use crate::base::source::{Place, Span};
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
 use crate::compare::plan::{ChangeState, OpenQuestion, OpenReason};
 
-/// Returns a question for the Kubernetes versions and one for the image versions of each profile.
+/// Returns separate questions for the Kubernetes versions and the image versions of each profile.
 pub(super) fn find_unnamed_versions<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
@@ -24,6 +27,7 @@ pub(super) fn find_unnamed_versions<'a>(
     let now = revisions.settings.now;
     let mut questions = Vec::new();
     let mut by_profile: Option<BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>>> = None;
+    let mut existing = None;
     for Revisions { old, new: item } in pairs.iter().filter_map(ObjectPair::selected_update) {
         let (Some(before), Some(after)) = (old.body.profile(), item.body.profile()) else {
             continue;
@@ -42,8 +46,9 @@ pub(super) fn find_unnamed_versions<'a>(
         if removed.kubernetes.is_empty() && removed.images.is_empty() {
             continue;
         }
+        let existing = existing.get_or_insert_with(|| list_existing_shoots(pairs, revisions));
         let by_profile =
-            by_profile.get_or_insert_with(|| index_unresolved_shoots(pairs, revisions));
+            by_profile.get_or_insert_with(|| index_unresolved_shoots(existing, revisions));
         let shoots = by_profile.get(&item.object_id()).map_or(&[][..], Vec::as_slice);
         // Every apply resolves a prefix again, so the old profile tells which version it runs.
         let mut prefixes = ResolvedPrefixes::default();
@@ -57,7 +62,14 @@ pub(super) fn find_unnamed_versions<'a>(
             }
         }
         let (kubernetes, images) = find_possible_users(shoots, before, &removed, &prefixes);
-        for (unnamed, by_pools) in [(kubernetes, false), (images, true)] {
+        let (updated_planes, updated_pools) =
+            find_updated_users(existing, item, &removed, revisions);
+        for (unnamed, by_pools, by_maintenance) in [
+            (kubernetes, false, false),
+            (images, true, false),
+            (updated_planes, false, true),
+            (updated_pools, true, true),
+        ] {
             if unnamed.users.is_empty() {
                 continue;
             }
@@ -69,6 +81,7 @@ pub(super) fn find_unnamed_versions<'a>(
                 why: OpenReason::UnnamedVersions {
                     versions: unnamed.versions.into_keys().collect(),
                     by_pools,
+                    by_maintenance,
                 },
             });
         }
@@ -76,25 +89,90 @@ pub(super) fn find_unnamed_versions<'a>(
     questions
 }
 
-/// Indexes the existing Shoots with unknown stored versions by their profile and by its parent.
-fn index_unresolved_shoots<'a>(
+/// Lists both revisions of the existing Shoots that have no live object.
+fn list_existing_shoots<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
-) -> BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>> {
-    let sources = revisions.sources;
-    let added: HashSet<ObjectId<'a>> = pairs
-        .iter()
-        .filter(|pair| pair.state == ChangeState::Added)
-        .filter_map(|pair| Some(pair.new?.object_id()))
-        .collect();
-    let mut by_profile: BTreeMap<_, Vec<UnresolvedShoot<'a>>> = BTreeMap::new();
-    let has_unknown_state = |shoot: &&&'a DecodedObject<'a>| {
+) -> Vec<Revisions<&'a DecodedObject<'a>>> {
+    let paired: HashMap<ObjectId<'a>, &ObjectPair<'a>> =
+        pairs.iter().filter_map(|pair| Some((pair.new?.object_id(), pair))).collect();
+    let mut shoots = Vec::new();
+    for &shoot in revisions.snapshots.new.objects().iter().filter(|item| item.is_shoot()) {
+        let pair = paired.get(&shoot.object_id());
         let stored = revisions.stored_shoots.get(&shoot.object_id());
-        !stored.is_some_and(|stored| stored.old.is_stored_state(sources))
+        if !stored.is_some_and(|stored| stored.old.is_stored_state(revisions.sources))
             && !shoot.object.meta.is_deleted()
-            && !added.contains(&shoot.object_id())
-    };
-    for shoot in revisions.snapshots.new.objects().iter().filter(has_unknown_state) {
+            && pair.is_none_or(|pair| pair.state != ChangeState::Added)
+        {
+            shoots.push(Revisions::new(pair.and_then(|pair| pair.old).unwrap_or(shoot), shoot));
+        }
+    }
+    shoots
+}
+
+/// The control planes and the pools that maintenance has probably moved to a removed version of
+/// `profile`. A manifest that gets another version moves them away again.
+fn find_updated_users<'a>(
+    existing: &[Revisions<&'a DecodedObject<'a>>],
+    profile: &DecodedObject<'a>,
+    removed: &RemovedVersions<'a>,
+    revisions: &ComparedRevisions<'a>,
+) -> (PossibleVersionUsers, PossibleVersionUsers) {
+    let mut users = existing.to_vec();
+    users.retain(|shoot| {
+        let referenced = revisions.referenced_profile(shoot.new);
+        let parent = referenced.and_then(|child| revisions.referenced_profile(child));
+        referenced.into_iter().chain(parent).any(|other| other.is_same_object(profile))
+            && may_have_been_maintained(shoot.old, revisions.sources)
+    });
+    let old: Vec<_> = users.iter().map(|shoot| shoot.old).collect();
+    let targets = find_maintenance_targets(&revisions.snapshots.old, &old, revisions.settings.now);
+    let mut kubernetes = PossibleVersionUsers::default();
+    let mut images = PossibleVersionUsers::default();
+    for (Revisions { new: shoot, .. }, targets) in users.into_iter().zip(targets) {
+        for target in &targets {
+            let MaintenanceTarget { image, version, .. } = target;
+            let (found, description, definition) = if target.pool.is_some() {
+                let definition =
+                    removed.images.iter().find(|(key, _)| **key == (&**image, &**version));
+                (
+                    &mut images,
+                    describe_image_version(image, version),
+                    definition.map(|(_, span)| span),
+                )
+            } else {
+                (
+                    &mut kubernetes,
+                    describe_kubernetes_version(version),
+                    removed.kubernetes.get(&**version),
+                )
+            };
+            if let Some(definition) = definition
+                && let Some(span) = shoot.shoot().and_then(|spec| target.locate_in(&spec))
+            {
+                let user = Place { file: shoot.file, span };
+                found.add(user, std::iter::once((description, *definition)));
+            }
+        }
+    }
+    (kubernetes, images)
+}
+
+fn describe_kubernetes_version(version: &str) -> String {
+    format!("Kubernetes version {version}")
+}
+
+fn describe_image_version(image: &str, version: &str) -> String {
+    format!("version {version} of image {image}")
+}
+
+/// Indexes the Shoots that omit or abbreviate a version by their profile and by its parent.
+fn index_unresolved_shoots<'a>(
+    existing: &[Revisions<&'a DecodedObject<'a>>],
+    revisions: &ComparedRevisions<'a>,
+) -> BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>> {
+    let mut by_profile: BTreeMap<_, Vec<UnresolvedShoot<'a>>> = BTreeMap::new();
+    for shoot in existing.iter().map(|shoot| shoot.new) {
         let Some(spec) = shoot.shoot().filter(|spec| !in_use::has_full_versions(spec)) else {
             continue;
         };
@@ -133,7 +211,7 @@ fn find_possible_users<'a>(
                 && (oldest.is_none() || Version::parse(version) > oldest)
         });
         let candidates =
-            candidates.map(|(version, span)| (format!("Kubernetes version {version}"), *span));
+            candidates.map(|(version, span)| (describe_kubernetes_version(version), *span));
         kubernetes.add(shoot.name_at(), candidates);
         for (position, worker) in spec.workers.iter().enumerate() {
             let is_listed = |image: &str, version: &str| {
@@ -151,7 +229,7 @@ fn find_possible_users<'a>(
                 in_use::may_run_image(worker, **removed, is_listed) && !is_resolved
             });
             let describe = |((image, version), span): (&(&str, &str), &Span)| {
-                (format!("version {version} of image {image}"), *span)
+                (describe_image_version(image, version), *span)
             };
             images.add(place(worker.name.span), candidates.map(describe));
         }

@@ -74,6 +74,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub hazards: Option<ShootHazards<'a>>,
     /// Whether the node plan has an entry for the modification of this object.
     pub affects_nodes: bool,
+    /// Whether it is an edited profile, and the input has no Shoots from its landscape.
+    pub lacks_shoots: bool,
     /// The source line of the object's name, if that is in rendered text.
     pub origin: Option<Place>,
 }

@@ -14,7 +14,7 @@ pub(crate) mod unlisted_patches;
 pub(crate) mod unlisted_values;
 
 use crate::base::config::file::NAME;
-use crate::base::coverage::{SUBMODULE_DIFFERS, UNREAD_EDIT};
+use crate::base::coverage::{SUBMODULE_DIFFERS, UNLISTED_MANIFEST, UNLISTED_SOURCE, UNREAD_EDIT};
 use crate::base::model::object::ObjectKind;
 use crate::input::inputs;
 use crate::input::landscapes::coverage::gaps::packaged_charts::{
@@ -65,21 +65,7 @@ pub(crate) fn find_gaps(
     find_values_gaps(loader, revision, search, &|_| true);
     note_unrendered_sources(loader, &inventory, search);
     if search.mode == LoadMode::Configured {
-        for path in &inventory.object_files {
-            let is_changed = loader.is_changed(path);
-            if loader.is_unrendered(path)
-                && !loader.cache.loaded_paths.contains(path)
-                && !inventory.fragments.contains(path)
-                && !loader.cache.unchecked.contains_key(path)
-                && (is_changed || may_use_profiles(&tree.read_lossy(path)))
-            {
-                let problem = "contains Gardener objects, but belongs to no landscape";
-                let help = suggest_patching(loader, &inventory, path)
-                    .or_else(|| suggest_listing(loader, &inventory, path));
-                let help = help.as_deref().unwrap_or("add it to the sources of a landscape");
-                loader.add_gap(path, problem, help, is_changed);
-            }
-        }
+        find_unlisted_manifests(loader, tree, &inventory);
     }
     if search.mode != LoadMode::Plain {
         find_template_gaps(loader, revision, search.directory);
@@ -96,6 +82,30 @@ pub(crate) fn find_gaps(
             let problem =
                 "contains Gardener objects, but is a separate git repository and was not read";
             loader.add_gap(checkout, problem, "pass it with --with", false);
+        }
+    }
+}
+
+fn find_unlisted_manifests(
+    loader: &mut ManifestLoader<'_>,
+    tree: &FileTree,
+    inventory: &SourceInventory,
+) {
+    for path in &inventory.object_files {
+        if !loader.is_unrendered(path)
+            || loader.cache.loaded_paths.contains(path)
+            || inventory.fragments.contains(path)
+            || loader.cache.unchecked.contains_key(path)
+        {
+            continue;
+        }
+        let is_changed = loader.is_changed(path);
+        if is_changed || may_use_profiles(&tree.read_lossy(path)) {
+            let problem = "contains Gardener objects, but belongs to no landscape";
+            let help = suggest_patching(loader, inventory, path)
+                .or_else(|| suggest_listing(loader, inventory, path));
+            let help = help.as_deref().unwrap_or("add it to the sources of a landscape");
+            loader.add_gap_with_code(path, UNLISTED_MANIFEST, problem, help, is_changed);
         }
     }
 }
@@ -144,7 +154,7 @@ fn find_kustomize_gaps(
     search: GapSearch<'_>,
 ) {
     let help = match search.mode {
-        LoadMode::Plain => "use --render or `cpcap check`",
+        LoadMode::Plain => "run `cpcap check`, or compare the output of `kustomize build`",
         LoadMode::Configured => "add the kustomization to `landscapes` as a `kustomize` source",
         LoadMode::Discovered | LoadMode::Selected => return,
     };
@@ -183,7 +193,13 @@ fn find_kustomize_gaps(
         }
         let root = &loader.head.root;
         let reported = if is_new { &kustomization.file } else { path };
-        let gap = loader.add_gap(reported, NOT_RENDERED, help, is_changed && is_selected);
+        let gap = loader.add_gap_with_code(
+            reported,
+            UNLISTED_SOURCE,
+            NOT_RENDERED,
+            help,
+            is_changed && is_selected,
+        );
         if is_changed && text.contains("CloudProfile") {
             gap.unreliable_paths.extend(
                 kustomization.resources.iter().map(|path| inputs::absolute_name(&root.join(path))),
@@ -229,7 +245,8 @@ fn find_chart_gaps(
         search.config_path(tree, &chart.directory)
     );
     let problem = "defines a chart that may produce Gardener objects, but no landscape renders it";
-    let gap = loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
+    let gap =
+        loader.add_gap_with_code(&chart.file, UNLISTED_SOURCE, problem, &help, !changed.is_empty());
     // `init` does not overwrite the settings.
     let settings = tree.root.join(search.config_directory).join(NAME);
     if search.mode == LoadMode::Discovered && !settings.is_file() {

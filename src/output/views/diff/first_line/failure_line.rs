@@ -100,8 +100,10 @@ pub(super) fn describe_consequence(
     };
     // These causes name their object.
     let brief = match kind {
-        // On its own, this cause could read like a certain error.
-        FailureKind::Unknown(_) => explain("cannot check", scope),
+        // On its own, such a cause could read like a certain error.
+        FailureKind::Unknown(gap) if *gap != CoverageGap::NoShoots => {
+            explain("cannot check", scope)
+        }
         _ => scope.cause.clone(),
     };
     Wordings::from(vec![explain(effect, scope), brief]).with_fallbacks(vec![effect.to_owned()])
@@ -155,7 +157,9 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &[String]) 
     let first = if scope.has_later_shoots() { ", the first" } else { "" };
     let when = match scope.first_date() {
         Some(date) => format!("{first} after {}", date.date()),
-        None if kind.is_update() => format!("{first} in the next window"),
+        None if kind.is_update() && scope.hazards.0.is_empty() => {
+            format!("{first} in the next window")
+        }
         None => String::new(),
     };
     let full = shoots.iter().map(|shoots| describe_risk(kind, scope, shoots));

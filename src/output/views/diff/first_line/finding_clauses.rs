@@ -11,9 +11,7 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::limit::Limit;
 use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind};
 use crate::compare::plan::{NodeTotals, SideEffect};
-use crate::compare::verdict::{
-    Category, FailureKind, LikelyMistake, ReleaseScope, Statement, Summary,
-};
+use crate::compare::verdict::{Category, LikelyMistake, ReleaseScope, Statement, Summary};
 use crate::gardener::flavor_map::losses::Loss;
 use crate::output::views::diff::{
     describe_harm, describe_node_counts, describe_release, describe_totals, describe_updates,
@@ -106,10 +104,7 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
 
 fn add_risks(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
     if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
-        // Such a risk passes by default, so it does not count as accepted.
-        let is_advisory = matches!(kind, FailureKind::Risk(risk) if risk.is_advisory());
-        let topic = if is_advisory { Topic::Hazard } else { Topic::AcceptedRisk };
-        clauses.add(topic, [describe_consequence(kind, scope, outcome.entries)]);
+        clauses.add(Topic::AcceptedRisk, [describe_consequence(kind, scope, outcome.entries)]);
     }
     if let count @ 1.. = outcome.summary.shoots_at_risk {
         let wordings = match outcome.failures.most_important_open() {

@@ -1,0 +1,78 @@
+//! Lets `lint` account for the files that no landscape lists. It validates the manifests, and fails
+//! for a chart or an overlay, whose objects it cannot know.
+
+use std::collections::HashSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use super::{LoadedInputs, Loader};
+use crate::base::coverage::Unlisted;
+use crate::host::Io;
+use crate::input::landscapes::UnlistedFile;
+use crate::input::reader::InputReader;
+
+impl<'a> Loader<'a> {
+    /// Whether the command has to account for every file below its paths.
+    fn validates_unlisted(&self) -> bool {
+        let request = &self.request;
+        request.validates_files
+            && request.rules.is_some()
+            && request.old.is_empty()
+            && request.profiles.is_empty()
+    }
+
+    /// Reports the `files`, and reads the manifests among them. `shared` has what all landscapes share.
+    pub(super) fn read_unlisted(
+        &self,
+        files: Vec<UnlistedFile>,
+        shared: &mut LoadedInputs<'a>,
+        io: &mut Io<'_>,
+    ) {
+        let read = shared.current_files();
+        let read: HashSet<&str> =
+            read.iter().map(|input| shared.sources.get(input.file).path()).collect();
+        let mut paths = Vec::new();
+        for file in files {
+            let is_needed = self.validates_unlisted() && file.is_selected;
+            if file.kind == Unlisted::Source && is_needed {
+                self.reader.report_unrendered(&file.message, io);
+            } else {
+                self.reader.warn_once(&file.message, io);
+            }
+            if file.kind == Unlisted::Manifest && is_needed && !read.contains(file.path.as_str()) {
+                paths.push(PathBuf::from(file.name));
+            }
+        }
+        if paths.is_empty() {
+            return;
+        }
+        let (primary, failures) = self.reader.read(&paths, &mut shared.sources, io);
+        shared.failures.extend(failures);
+        shared.unlisted = Some(Arc::new(LoadedInputs { primary, ..shared.clone() }));
+    }
+}
+
+/// Returns the unlisted manifests as an input of their own, so that a draft or a copy is no duplicate
+/// in any landscape. The landscapes supply their profiles.
+pub(super) fn separate_unlisted<'a>(
+    landscapes: &[LoadedInputs<'a>],
+    reader: &InputReader<'_>,
+) -> Option<LoadedInputs<'a>> {
+    let first = landscapes.first()?;
+    let mut unlisted = LoadedInputs::clone(first.unlisted.as_ref()?);
+    if reader.landscapes().len() > 1 {
+        unlisted.sources.add_files_of(&first.sources);
+        let mut seen = HashSet::new();
+        let files = landscapes.iter().flat_map(LoadedInputs::current_files);
+        unlisted.context = files.filter(|input| seen.insert(input.file)).collect();
+        return Some(unlisted);
+    }
+    let mut beside = LoadedInputs {
+        primary: unlisted.primary,
+        context: first.current_files(),
+        coverage: None,
+        ..first.clone()
+    };
+    beside.select_landscape(None);
+    Some(beside)
+}
