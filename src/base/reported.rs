@@ -30,6 +30,8 @@ pub(crate) struct Reported {
     pub general_rule: Option<&'static str>,
     /// The place that identifies the finding in baselines and fingerprints, if it marks another one.
     pub identity: Option<Place>,
+    /// The anchor with the values that it hides, as baselines of earlier releases have it.
+    pub unmasked_anchor: Option<String>,
     /// The user's files whose settings apply to a finding in rendered text.
     pub origin_files: Vec<FileId>,
     /// Its position among the unfiltered findings of its run, if it can be compared with another run.
@@ -145,6 +147,7 @@ impl From<Finding> for Reported {
             former: None,
             general_rule: None,
             identity: None,
+            unmasked_anchor: None,
             origin_files: Vec::new(),
             ordinal: None,
         }

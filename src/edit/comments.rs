@@ -2,19 +2,23 @@
 
 use std::collections::HashMap;
 
-use crate::base::yaml::{self, Comment};
+use super::layout::SourceLayout;
+use crate::base::source::Span;
+use crate::base::yaml::{self, NodeKind, Style};
+
+/// How a comment starts that is about the whole file.
+const FILE_DIRECTIVES: [&str; 5] =
+    ["ignore-file", "yaml-language-server:", "yamllint disable-file", "SPDX-", "Copyright"];
 
 /// Returns the comments in `old` that are missing from `new`.
 pub(crate) fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
-    let comments_in = |text| {
-        yaml::all_comments(text, &yaml::read(text))
-            .into_iter()
-            .map(move |comment| slice_comment(text, comment))
-    };
     let mut remaining: HashMap<&str, usize> = HashMap::new();
-    comments_in(new).for_each(|comment| *remaining.entry(comment).or_default() += 1);
+    for span in list_comments(new) {
+        *remaining.entry(new[span.range()].trim_end()).or_default() += 1;
+    }
     let mut lost = Vec::new();
-    for comment in comments_in(old) {
+    for span in list_comments(old) {
+        let comment = old[span.range()].trim_end();
         match remaining.get_mut(comment) {
             Some(count) if *count > 0 => *count -= 1,
             _ => lost.push(comment.to_owned()),
@@ -23,6 +27,34 @@ pub(crate) fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
     lost
 }
 
-fn slice_comment(text: &str, comment: Comment) -> &str {
-    text.get(comment.span.range()).unwrap_or_default().trim_end()
+/// Lists the comments of a file, and those of the YAML in its block scalars.
+pub(super) fn list_comments(text: &str) -> Vec<Span> {
+    let documents = yaml::read(text);
+    let mut spans: Vec<Span> =
+        yaml::all_comments(text, &documents).iter().map(|comment| comment.span).collect();
+    for document in &documents {
+        let layout = SourceLayout::new(text, &document.tree, document.json);
+        for node in layout.tree.ids() {
+            let NodeKind::Scalar { style: Style::Literal, .. } = layout.tree.node(node).kind else {
+                continue;
+            };
+            let block = layout.block_scalar_content(node);
+            let content = text.get(block.range()).unwrap_or_default();
+            for yaml::Comment { span, .. } in yaml::all_comments(content, &yaml::read(content)) {
+                spans.push(Span { start: span.start + block.start, end: span.end + block.start });
+            }
+        }
+    }
+    spans.sort_unstable();
+    spans.dedup();
+    spans
+}
+
+/// Whether a text has a comment that applies to the whole file.
+pub(super) fn is_file_comment(text: &str) -> bool {
+    text.split('#').skip(1).any(|comment| {
+        let comment = comment.trim_start();
+        let directive = comment.strip_prefix("cpcap:").map_or(comment, str::trim_start);
+        FILE_DIRECTIVES.iter().any(|start| directive.starts_with(start))
+    })
 }

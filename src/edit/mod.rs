@@ -18,6 +18,7 @@ pub(crate) mod layout;
 mod object;
 pub(crate) mod patch;
 mod remove;
+mod restored_comments;
 mod restructure;
 mod restyle;
 mod scalar;
@@ -36,6 +37,7 @@ pub(crate) use kept_comments::ItemMerge;
 pub(crate) use layout::SourceLayout;
 pub(crate) use object::{ObjectEditor, finish_all};
 pub(crate) use remove::{remove_duplicate_item, remove_entry, remove_entry_at, remove_list_item};
+pub(crate) use restored_comments::KeptComments;
 pub(crate) use restructure::{
     map_to_definitions, names_to_objects, nest_entries, nest_scalar, rename_key,
     scalar_to_reference, unnest_entry,

@@ -10,6 +10,7 @@ use serde_json::Value as Json;
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, format_line_break};
 use super::patch::apply_edits;
+use super::restored_comments::{KeptComments, restore_comments};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
@@ -223,7 +224,13 @@ impl<'a> ObjectEditor<'a> {
 pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     let text = editors.first()?.layout.text;
     let edits = editors.iter().flat_map(|editor| &editor.edits);
-    let edited = apply_edits(text, edits.cloned().collect())?;
+    let edited = apply_edits(text, edits.clone().cloned().collect())?;
+    let drops_comments = edits.into_iter().any(|edit| text[edit.span.range()].contains('#'));
+    let edited = if drops_comments {
+        restore_comments(text, edited, KeptComments::Unrelated)
+    } else {
+        edited
+    };
     let mut by_document: HashMap<usize, Vec<&ObjectEditor<'_>>> = HashMap::new();
     for editor in editors {
         by_document.entry(editor.document.index).or_default().push(editor);

@@ -1,5 +1,6 @@
 //! Removes list items and map entries.
 
+use super::comments::is_file_comment;
 use super::layout::{LINE_BREAKS, SourceLayout, next_line, strip_newline};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
@@ -22,12 +23,14 @@ pub(crate) fn remove_list_item(text: &str, items: &[Span], index: usize) -> Opti
         ];
         (removed.concat().trim() == ",").then_some(span)
     })?;
-    Some(Edit::deletion(span))
+    (!is_file_comment(text.get(span.range())?)).then(|| Edit::deletion(span))
 }
 
 /// Whether text has no anchors or comment lines, which may matter to the rest of the document.
 fn is_self_contained(text: &str) -> bool {
-    !text.contains('&') && !text.split(LINE_BREAKS).any(|line| line.trim_start().starts_with('#'))
+    !text.contains('&')
+        && !is_file_comment(text)
+        && !text.split(LINE_BREAKS).any(|line| line.trim_start().starts_with('#'))
 }
 
 fn block_item_span(text: &str, item: Span) -> Option<Span> {

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use similar::ChangeTag;
 
-use crate::base::line_diff::diff_lines;
-use crate::base::secrets::{LineSecrecy, SecretSpans};
+use crate::base::line_diff::{DiffLine, diff_lines};
+use crate::base::secrets::{SecretSpans, find_unknown_values};
 use crate::base::source::Source;
 
 const CONTEXT_LINES: usize = 3;
@@ -20,18 +20,15 @@ pub(crate) struct UnifiedDiff {
     pub hides_changes: bool,
 }
 
-/// Compares a file with its new text. The context of a hunk stops at each line that may hold a
-/// secret, because a masked line would not apply.
+/// Compares a file with its new text. The context of a hunk stops at each line with a value to
+/// hide, because a masked line would not apply.
 pub(crate) fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
-    // The secrets of a chart are in its values, under any key.
-    let is_confidential = source.is_confidential && !source.is_chart_template;
-    let classify = |text: &str| SecretSpans::find(text, is_confidential).classify_lines(text);
-    let mut old_secrecy = classify(source.text()).into_iter();
-    let mut new_secrecy = classify(new).into_iter();
+    let mut old_secrecy = classify_lines(source, source.text()).into_iter();
+    let mut new_secrecy = classify_lines(source, new).into_iter();
     let [old, new] =
         [source.text(), new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
     let lines = diff_lines(&old, &new);
-    let secrecy: Vec<Option<LineSecrecy>> = lines
+    let is_secret: Vec<Option<bool>> = lines
         .iter()
         .map(|(tag, _)| match tag {
             ChangeTag::Delete => old_secrecy.next(),
@@ -39,13 +36,7 @@ pub(crate) fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
             ChangeTag::Equal => old_secrecy.next().max(new_secrecy.next()),
         })
         .collect();
-    let is_context: Vec<bool> = lines
-        .iter()
-        .zip(&secrecy)
-        .map(|((tag, _), secrecy)| {
-            *tag == ChangeTag::Equal && *secrecy == Some(LineSecrecy::Public)
-        })
-        .collect();
+    let is_context = select_context(source, &lines, &is_secret);
     let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
     let mut diff = UnifiedDiff { hunks: String::new(), lacks_context: false, hides_changes: false };
     let mut inserted = 0;
@@ -63,8 +54,8 @@ pub(crate) fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
         diff.lacks_context |= range.end < lines.len() && !is_context[range.end - 1];
         inserted += insertions;
         deleted += deletions;
-        for ((tag, line), secrecy) in hunk.iter().zip(&secrecy[range]) {
-            if *secrecy == Some(LineSecrecy::Secret) {
+        for ((tag, line), is_secret) in hunk.iter().zip(&is_secret[range]) {
+            if *is_secret == Some(true) {
                 diff.hides_changes = true;
                 diff.hunks += &format!("{tag}(hidden)\n");
                 continue;
@@ -76,6 +67,44 @@ pub(crate) fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
         }
     }
     diff
+}
+
+/// Returns whether each line of the old or the new text of a file has a secret.
+fn classify_lines(source: &Source, text: &str) -> Vec<bool> {
+    let mut secrets = SecretSpans::find(text);
+    secrets.extend(source.known_secrets.find_ranges(text));
+    let mut start = 0;
+    let classify = |line: &str| {
+        start += line.len();
+        secrets.overlap(start - line.len()..start)
+    };
+    text.split_inclusive('\n').map(classify).collect()
+}
+
+/// Returns whether each line is near a change, and may be shown as its context.
+fn select_context(
+    source: &Source,
+    lines: &[DiffLine<'_>],
+    is_secret: &[Option<bool>],
+) -> Vec<bool> {
+    let kind = source.classify_for_excerpts();
+    let mut is_near = vec![false; lines.len()];
+    for index in (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal) {
+        let end = lines.len().min(index + CONTEXT_LINES + 1);
+        is_near[index.saturating_sub(CONTEXT_LINES)..end].fill(true);
+    }
+    let mut start = 0;
+    for (index, (tag, line)) in lines.iter().enumerate() {
+        is_near[index] = is_near[index]
+            && *tag == ChangeTag::Equal
+            && is_secret[index] == Some(false)
+            && find_unknown_values(source.text(), start..start + line.trim_end().len(), kind)
+                .is_empty();
+        if *tag != ChangeTag::Insert {
+            start += line.len();
+        }
+    }
+    is_near
 }
 
 /// Extends each changed line by its context, and merges the ranges that touch.

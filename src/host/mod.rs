@@ -12,6 +12,7 @@ pub(crate) mod io;
 pub(crate) mod memory;
 pub(crate) mod paths;
 pub(crate) mod process;
+mod process_tree;
 pub(crate) mod signals;
 pub(crate) mod status_line;
 pub(crate) mod unread_stdin;

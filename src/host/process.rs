@@ -1,12 +1,14 @@
 //! Runs an external program without a shell, with limits on its time and output.
 
 use std::io::{self, Read, Write};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
 use crate::host::cutoff::is_cut_off;
+pub(crate) use crate::host::process_tree::ChildGuard;
+use crate::host::process_tree::ProcessTree;
 use crate::host::signals;
 
 /// The number of bytes kept from standard error.
@@ -61,16 +63,6 @@ impl From<io::Error> for ProcessError {
             io::ErrorKind::NotFound => Self::NotInstalled,
             _ => Self::Io(error),
         }
-    }
-}
-
-/// A child process that is killed when it is dropped.
-pub(crate) struct ChildGuard(pub Child);
-
-impl Drop for ChildGuard {
-    fn drop(&mut self) {
-        drop(self.0.kill());
-        drop(self.0.wait());
     }
 }
 
@@ -189,8 +181,8 @@ fn wait_for_success(
 }
 
 /// Runs `command`, and passes its standard output to `consume` and its standard error to `relay` as
-/// they arrive. The program is killed `timeout` after `started`. Its failure, which has no message,
-/// takes precedence over that of `consume`.
+/// they arrive. The program is killed `timeout` after `started`, with the processes that it has
+/// started. Its failure, which has no message, takes precedence over that of `consume`.
 pub(crate) fn stream_output<T, E>(
     command: &mut Command,
     (started, timeout): (Instant, Duration),
@@ -198,7 +190,24 @@ pub(crate) fn stream_output<T, E>(
     consume: impl FnOnce(&mut dyn Read) -> Result<T, E>,
 ) -> Result<Result<T, E>, ProcessError> {
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = ChildGuard(command.spawn()?);
+    signals::with_signals_deferred(|| {
+        // Another thread's deferral may end first.
+        let _deferral = signals::SignalDeferral::new();
+        let mut tree = ProcessTree::spawn(command)?;
+        let result = follow_output(&mut tree.child, (started, timeout), relay, consume);
+        if !matches!(result, Ok(Ok(_)) | Err(ProcessError::Failed(_))) {
+            tree.kill();
+        }
+        result
+    })
+}
+
+fn follow_output<T, E>(
+    child: &mut ChildGuard,
+    (started, timeout): (Instant, Duration),
+    relay: &mut dyn FnMut(&[u8]),
+    consume: impl FnOnce(&mut dyn Read) -> Result<T, E>,
+) -> Result<Result<T, E>, ProcessError> {
     let (sender, events) = mpsc::sync_channel(4);
     forward_pipe(child.0.stdout.take(), sender.clone(), PipeEvent::Stdout)?;
     forward_pipe(child.0.stderr.take(), sender, PipeEvent::Stderr)?;
@@ -277,10 +286,10 @@ impl TimedPipes<'_> {
     /// Handles the next event, if one arrives within `wait`. Returns whether a pipe is still open.
     fn receive(&mut self, wait: Duration) -> io::Result<bool> {
         let remaining = self.deadline.saturating_duration_since(Instant::now());
-        if remaining.is_zero() {
+        if remaining.is_zero() || signals::has_deferred_signal() {
             return Err(io::ErrorKind::TimedOut.into());
         }
-        match self.events.recv_timeout(wait.min(remaining)) {
+        match self.events.recv_timeout(wait.min(remaining).min(SIGNAL_INTERVAL)) {
             Ok(PipeEvent::Stdout(chunk)) => {
                 self.current = io::Cursor::new(chunk?);
                 self.is_stdout_closed = self.current.get_ref().is_empty();

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::{Baseline, accept, read};
-use crate::base::finding::Finding;
+use crate::base::config::baseline::{Baseline, BaselineFile, read};
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
 use crate::host::paths::{identify_path, normalize_path, resolve_argument};
@@ -112,22 +111,45 @@ fn resolve_links(baseline: &mut Baseline, unresolved: &Path, sources: &Sources, 
     }
 }
 
-/// Writes a baseline that suppresses `findings`.
-pub(crate) fn save_baseline(
-    path: &Path,
-    findings: &[Finding],
+/// Reads the baseline that is about to be replaced. One that is missing or invalid has no entries.
+pub(crate) fn read_previous(
+    args: &SettingsArgs,
+    config: Option<&LoadedConfig>,
     inputs: &[InputFile],
+    limit: u64,
     sources: &Sources,
     cwd: &Path,
+) -> Baseline {
+    let paths = configured_path(args, config, cwd).zip(unresolved_path(args, config, cwd));
+    let Some((path, unresolved)) = paths else {
+        return Baseline::default();
+    };
+    let names = relative_input_names(&path, inputs, sources, cwd);
+    let mut baseline = Baseline { names, ..Baseline::default() };
+    let absolute = cwd.join(&path);
+    let mut scratch = Sources::default();
+    if absolute.is_file()
+        && Confinement::new(cwd).check(&absolute).is_ok()
+        && let Ok(input) = inputs::read_file(&absolute, &path, limit, &mut scratch)
+    {
+        baseline.accepted = read(&yaml::read(scratch.get(input.file).text())).unwrap_or_default();
+    }
+    resolve_links(&mut baseline, &unresolved, sources, cwd);
+    baseline
+}
+
+pub(crate) fn save_baseline(
+    path: &Path,
+    baseline: &BaselineFile,
+    cwd: &Path,
 ) -> std::io::Result<()> {
-    let written = accept(findings, &relative_input_names(path, inputs, sources, cwd));
-    let text = serde_json::to_string_pretty(&written)? + "\n";
+    let text = serde_json::to_string_pretty(baseline)? + "\n";
     Confinement::new(cwd).check(&cwd.join(path)).map_err(std::io::Error::other)?;
     disk::write_output(&cwd.join(path), text.as_bytes())
 }
 
 /// Returns the input paths relative to the baseline, with forward slashes on all platforms.
-fn relative_input_names(
+pub(crate) fn relative_input_names(
     baseline: &Path,
     inputs: &[InputFile],
     sources: &Sources,

@@ -1,9 +1,9 @@
 //! Draws labelled source excerpts. This is the only module that uses miette.
 
+use std::borrow::Cow;
 use std::collections::HashMap;
 use std::fmt;
 use std::io;
-use std::ops::Range;
 
 use miette::{
     Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan, MietteError,
@@ -14,7 +14,7 @@ use textwrap::{WordSeparator, WordSplitter};
 
 use crate::base::finding::Severity;
 use crate::base::sanitize;
-use crate::base::secrets::MaskedSource;
+use crate::base::secrets::{FileKind, MaskedSource};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
@@ -83,7 +83,15 @@ pub(crate) struct ExcerptRenderer<'a> {
     sources: &'a Sources,
     handler: GraphicalReportHandler,
     width: usize,
-    texts: HashMap<FileId, MaskedSource<'a>>,
+    texts: HashMap<FileId, QuotedFile<'a>>,
+    /// Set if all files are of one kind.
+    kind: Option<FileKind>,
+}
+
+struct QuotedFile<'a> {
+    masked: MaskedSource<'a>,
+    /// Has no unsafe characters, but the same byte offsets.
+    sanitized: Cow<'a, str>,
 }
 
 impl<'a> ExcerptRenderer<'a> {
@@ -101,18 +109,27 @@ impl<'a> ExcerptRenderer<'a> {
             .with_word_separator(WordSeparator::AsciiSpace)
             .with_word_splitter(WordSplitter::NoHyphenation)
             .without_cause_chain();
-        Self { sources, handler, width: options.width, texts: HashMap::new() }
+        Self { sources, handler, width: options.width, texts: HashMap::new(), kind: None }
+    }
+
+    /// Creates a renderer for cpcap's own files, all of whose fields it knows.
+    pub(crate) fn for_settings(sources: &'a Sources, options: TerminalOptions) -> Self {
+        Self { kind: Some(FileKind::Known), ..Self::new(sources, options) }
     }
 
     /// Appends a rendered excerpt to `out`.
     pub(crate) fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
         let source = self.sources.get(excerpt.place.file);
-        let printable = self.texts.entry(excerpt.place.file).or_insert_with(|| {
-            MaskedSource::new(source, sanitize::mask_unsafe_characters(source.text()))
+        let file = self.texts.entry(excerpt.place.file).or_insert_with(|| {
+            let kind = self.kind.unwrap_or_else(|| source.classify_for_excerpts());
+            let known = self.sources.find_known_secrets(excerpt.place.file);
+            QuotedFile {
+                masked: MaskedSource::new(source, kind, known),
+                sanitized: sanitize::mask_unsafe_characters(source.text()),
+            }
         });
-        printable.mask(find_quoted_range(source, excerpt));
-        let concealed = conceal_doubtful_lines(printable, source, excerpt);
-        let text = concealed.as_deref().unwrap_or(printable.text());
+        let concealed = conceal_values(file, source, excerpt);
+        let text = concealed.as_deref().unwrap_or(&file.sanitized);
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
             let hook = span.start as usize + first_line_span(source, *span).len() / 2;
@@ -163,16 +180,6 @@ impl<'a> ExcerptRenderer<'a> {
         let place = place.trim_matches(['─', '[', ']']);
         Some(format!("{place}\n{lines}"))
     }
-}
-
-/// Returns the bytes from the first to the last line that an excerpt can show.
-fn find_quoted_range(source: &Source, excerpt: &Excerpt<'_>) -> Range<usize> {
-    let primary = source.line_index(excerpt.place.span.start);
-    let others = excerpt.labels.iter().map(|(span, _)| source.line_index(span.start));
-    let first = others.clone().fold(primary, usize::min).saturating_sub(CONTEXT_LINES);
-    let last = others.fold(primary, usize::max) + CONTEXT_LINES;
-    let last = last.min(source.line_starts().len() - 1);
-    source.line_span(first).range().start..source.line_span(last).range().end
 }
 
 /// Clips a span to its first line.
@@ -226,47 +233,32 @@ impl Diagnostic for ExcerptDiagnostic<'_> {
     }
 }
 
-/// Masks the doubtful lines that an excerpt can show, except for the labelled values and the keys
-/// that start a line. Byte offsets are preserved. Returns `None` if there is no such line.
-fn conceal_doubtful_lines(
-    printable: &MaskedSource<'_>,
+/// Overwrites the hidden values in the lines that an excerpt can show. Byte offsets are preserved.
+/// Returns `None` if there is no such value.
+fn conceal_values(
+    file: &mut QuotedFile<'_>,
     source: &Source,
     excerpt: &Excerpt<'_>,
 ) -> Option<String> {
-    let text = printable.text();
     let spans = excerpt.labels.iter().map(|(span, _)| *span);
-    let spans: Vec<Span> = spans.chain([excerpt.place.span]).collect();
-    let shown_lines = spans.iter().flat_map(|span| {
+    let marked: Vec<Span> = spans.chain([excerpt.place.span]).collect();
+    let mut hidden = Vec::new();
+    for span in &marked {
         let line = source.line_index(span.start);
-        line.saturating_sub(CONTEXT_LINES)..source.line_starts().len().min(line + CONTEXT_LINES + 1)
-    });
-    let doubtful: Vec<_> = shown_lines
-        .map(|line| source.line_span(line).range())
-        .filter(|range| source.is_confidential || printable.is_doubtful(range.clone()))
-        .collect();
-    if doubtful.is_empty() {
+        // miette joins excerpts that touch.
+        let reach = if marked.len() > 1 { CONTEXT_LINES + 1 } else { CONTEXT_LINES };
+        for shown in line.saturating_sub(reach)..source.line_starts().len().min(line + reach + 1) {
+            hidden.extend(file.masked.find_hidden(source.line_span(shown).range(), &marked));
+        }
+    }
+    if hidden.is_empty() {
         return None;
     }
-    let mut bytes = text.as_bytes().to_vec();
-    for range in doubtful {
-        let content = &text[range.clone()];
-        let value = content.trim_start_matches([' ', '-']);
-        let after_key = value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
-        if content.starts_with("kind: ") || content.starts_with("apiVersion: ") {
-            continue;
-        }
-        let is_key = after_key == ":" || after_key.starts_with(": ");
-        let hidden = if is_key { after_key[1..].trim_start() } else { value };
-        bytes[range.end - hidden.len()..range.end].fill(b'*');
+    let mut bytes = file.sanitized.as_bytes().to_vec();
+    for range in hidden {
+        bytes.get_mut(range).unwrap_or_default().fill(b'*');
     }
-    for span in spans {
-        let line = source.line_span(source.line_index(span.start));
-        let shown = span.start as usize..span.end.min(line.end).max(span.start) as usize;
-        if let Some(value) = text.as_bytes().get(shown.clone()) {
-            bytes[shown].copy_from_slice(value);
-        }
-    }
-    Some(String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(text.len())))
+    Some(String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(file.sanitized.len())))
 }
 
 /// A miette source that uses the line table. The built-in sources rescan the file for every span.

@@ -364,6 +364,10 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
         Some(problem) => vec![YamlDocument::undecodable(text, problem)],
     };
     documents.shrink_to_fit();
+    let known_secrets = sources.find_known_secrets(input.file);
+    for document in &mut documents {
+        document.tree.known_secrets = known_secrets.clone();
+    }
     let foreign_documents = if source.was_searched() {
         foreign_documents::ignore_foreign_documents(text, &mut documents)
     } else {

@@ -32,14 +32,10 @@ pub(super) fn read_documents(source: &Source) -> Vec<YamlDocument<'_>> {
         }
         DocumentContent::Unknown(_) | DocumentContent::List(_) => false,
     };
-    let mut documents = yaml::read_with_placeholders(text, source.substitution, &|document| {
+    yaml::read_with_placeholders(text, source.substitution, &|document| {
         let contents = object::classify_document(&document.tree, text);
         !contents.is_empty() && contents.iter().all(is_known)
-    });
-    for document in &mut documents {
-        document.tree.substituted_secrets = source.substituted_secrets.clone();
-    }
-    documents
+    })
 }
 
 /// Whether a document fails to parse as a mapping. Leading template directives can turn it into one

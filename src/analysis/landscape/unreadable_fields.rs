@@ -97,7 +97,7 @@ impl UnreadableFields {
         !self.incomplete && self.values.is_empty()
     }
 
-    /// Whether everything except labels and annotations is readable.
+    /// Whether everything except labels, annotations and the metadata of SOPS is readable.
     #[must_use]
     pub fn is_settled(&self) -> bool {
         let is_annotation = |path: &FieldPath| {
@@ -105,7 +105,7 @@ impl UnreadableFields {
                 .into_iter()
                 .any(|name| path.after(["metadata", name]).is_some())
         };
-        self.hides_only(is_annotation)
+        self.hides_only(|path| is_annotation(path) || path.after(["sops"]).is_some())
     }
 
     /// Whether every unreadable value is at a path that satisfies `predicate`.

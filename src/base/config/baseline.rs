@@ -124,20 +124,47 @@ impl Baseline {
     }
 }
 
+impl BaselineFile {
+    /// Adds `findings` to the entries of a baseline. Also returns how many of its findings are not
+    /// among them.
+    pub(crate) fn extend(previous: &Baseline, findings: &[Finding]) -> (Self, u64) {
+        let mut counts = count_entries(findings, &previous.names);
+        let mut kept = 0;
+        for (entry, (accepted, _)) in &previous.accepted {
+            let count = counts.entry(entry.clone()).or_default();
+            kept += accepted.saturating_sub(*count);
+            *count = (*count).max(*accepted);
+        }
+        (Self::new(counts), kept)
+    }
+
+    fn new(counts: BTreeMap<BaselineEntry, u64>) -> Self {
+        let findings = counts
+            .into_iter()
+            .filter(|(_, count)| *count > 0)
+            .map(|(entry, count)| CountedEntry { entry, count: (count > 1).then_some(count) })
+            .collect();
+        Self { schema_version: SCHEMA_VERSION, findings }
+    }
+}
+
 /// Builds a baseline from `findings`. `names` maps their files to paths relative to the baseline.
 #[must_use]
 pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> BaselineFile {
-    let mut counts: BTreeMap<BaselineEntry, u64> = BTreeMap::new();
+    BaselineFile::new(count_entries(findings, names))
+}
+
+fn count_entries(
+    findings: &[Finding],
+    names: &BTreeMap<FileId, String>,
+) -> BTreeMap<BaselineEntry, u64> {
+    let mut counts = BTreeMap::new();
     for finding in findings {
         if let Some(name) = names.get(&finding.place.file) {
             *counts.entry(build_entry(finding, name)).or_default() += 1;
         }
     }
-    let findings = counts
-        .into_iter()
-        .map(|(entry, count)| CountedEntry { entry, count: (count > 1).then_some(count) })
-        .collect();
-    BaselineFile { schema_version: SCHEMA_VERSION, findings }
+    counts
 }
 
 fn build_entry(finding: &Finding, file: &str) -> BaselineEntry {

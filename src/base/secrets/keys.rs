@@ -84,7 +84,6 @@ pub(super) enum KeyRole {
     Authorization,
     /// The URL of a webhook is its password.
     Webhook,
-    PublicSection,
 }
 
 impl KeyRole {
@@ -102,7 +101,6 @@ impl KeyRole {
             "data" => Self::Data,
             STRING_DATA => Self::StringData,
             "value" => Self::Value,
-            key if PUBLIC_SECTIONS.contains(&key) => Self::PublicSection,
             _ if ends_with(&LOOKALIKES) => Self::Other,
             _ if ends_with(&REFERENCE_WORDS) => Self::Reference,
             _ if ends_with(&NAME_WORDS) => Self::SecretName,
@@ -119,6 +117,11 @@ impl KeyRole {
 fn find_ending<'w>(key: &str, words: &[&'w str]) -> Option<&'w str> {
     let last = key.as_bytes().last();
     words.iter().copied().find(|word| word.as_bytes().last() == last && key.ends_with(word))
+}
+
+/// Whether everything below a key describes a profile or a Shoot.
+pub(super) fn is_public_section(key: &str) -> bool {
+    PUBLIC_SECTIONS.iter().any(|section| section.eq_ignore_ascii_case(key))
 }
 
 /// Whether the value of a key or variable with this name is secret.

@@ -29,11 +29,6 @@ impl ScannedLine {
     pub(super) fn is_about_secret(&self) -> bool {
         self.has_secret_value || self.context.holds_credentials()
     }
-
-    /// Whether the line describes a profile or a Shoot, or has no value.
-    pub(super) fn is_public(&self) -> bool {
-        self.rest.is_empty() || self.context.scope == Scope::Public
-    }
 }
 
 /// Classifies the lines of `text[range]`, except for blank ones and Git's conflict markers.

@@ -1,18 +1,24 @@
-//! The text of a file for excerpts. Only the documents that are quoted are searched for secrets.
+//! The text of a file for excerpts and baselines. Only the documents that are quoted are searched for
+//! secrets.
 
-use std::borrow::Cow;
+use std::collections::HashMap;
 use std::ops::Range;
 
 use memchr::memmem;
 
-use super::SecretSpans;
-use crate::base::source::Source;
+use super::spans::merge;
+use super::template_code::list_code;
+use super::unknown_values::{FileKind, find_unknown_values, subtract_ranges};
+use super::{HIDDEN, SecretSpans};
+use crate::base::source::{KnownSecrets, Source, Span};
 
-/// A source without unsafe characters, but with the same byte offsets.
 pub(crate) struct MaskedSource<'s> {
     source: &'s Source,
-    text: Cow<'s, str>,
+    kind: FileKind,
+    known: KnownSecrets,
     sections: Vec<Section>,
+    /// By the start of their line, which can be a whole JSON file.
+    unknown_values: HashMap<usize, Vec<Range<usize>>>,
 }
 
 /// One or more whole documents. No other part of the file affects their secrets.
@@ -23,8 +29,7 @@ struct Section {
 }
 
 impl<'s> MaskedSource<'s> {
-    /// `sanitized` must have the byte offsets of the source.
-    pub(crate) fn new(source: &'s Source, sanitized: Cow<'s, str>) -> Self {
+    pub(crate) fn new(source: &'s Source, kind: FileKind, known: KnownSecrets) -> Self {
         let text = source.text();
         let separators = memmem::find_iter(text.as_bytes(), "\n---\n").map(|offset| offset + 1);
         let mut sections = Vec::new();
@@ -33,42 +38,95 @@ impl<'s> MaskedSource<'s> {
             sections.push(Section { range: start..end, secrets: None });
             start = end;
         }
-        Self { source, text: sanitized, sections }
+        Self { source, kind, known, sections, unknown_values: HashMap::new() }
     }
 
-    /// Overwrites the secrets in a range of bytes with asterisks.
-    pub(crate) fn mask(&mut self, range: Range<usize>) {
-        let indices = self.find_section(range.start)..=self.find_section(range.end);
-        for section in self.sections[indices].iter_mut().filter(|section| section.secrets.is_none())
-        {
-            let original = &self.source.text()[section.range.clone()];
-            let mut secrets = if self.source.may_hold_secrets() {
-                SecretSpans::find(original, false)
-            } else {
-                SecretSpans::find_only_logins(original)
-            };
-            secrets.extend(self.source.substituted_secrets.find_ranges(original));
-            if secrets.has_secrets() {
-                let masked = secrets.mask(&self.text[section.range.clone()]);
-                self.text.to_mut().replace_range(section.range.clone(), &masked);
+    /// Lists the ranges to hide in a line, in order. `marked` has the subjects of a finding.
+    pub(crate) fn find_hidden(&mut self, line: Range<usize>, marked: &[Span]) -> Vec<Range<usize>> {
+        let mut hidden = self.find_unmarked_values(line.clone(), marked);
+        hidden.extend(self.find_secrets(line));
+        merge(hidden)
+    }
+
+    /// Returns a part of one line, with a word in place of each hidden value.
+    pub(crate) fn quote(&mut self, range: Range<usize>, marked: Span) -> String {
+        let source = self.source;
+        let line = source.line_span(source.line_index(Span::at(range.start).start)).range();
+        let mut quoted = String::new();
+        let mut end = range.start;
+        for hidden in self.find_hidden(line, &[marked]) {
+            if hidden.start < range.end && end < hidden.end {
+                quoted.extend([source.text().get(end..hidden.start).unwrap_or_default(), HIDDEN]);
+                end = hidden.end;
             }
-            section.secrets = Some(secrets);
+        }
+        quoted + source.text().get(end..range.end).unwrap_or_default()
+    }
+
+    /// Lists the values of a line that are shown only if they are marked.
+    pub(crate) fn list_unknown_values(&mut self, line: Range<usize>) -> &[Range<usize>] {
+        let values = self.unknown_values.entry(line.start);
+        values.or_insert_with(|| find_unknown_values(self.source.text(), line, self.kind))
+    }
+
+    fn find_unmarked_values(&mut self, line: Range<usize>, marked: &[Span]) -> Vec<Range<usize>> {
+        let text = self.source.text();
+        let mut values = self.list_unknown_values(line.clone()).to_vec();
+        for span in marked.iter().map(|span| span.range()).filter(|span| line.contains(&span.start))
+        {
+            let rest = text.get(span.start..line.end).unwrap_or_default();
+            if span.is_empty() {
+                // This is how a finding points to the origin of a secret.
+                if self.kind == FileKind::Other && text[..span.start].ends_with(": ") {
+                    values.push(span.start..line.end);
+                }
+                continue;
+            }
+            values = subtract_ranges(values, &[span.start..self.find_marked_end(span, rest)]);
+        }
+        values
+    }
+
+    /// Returns the end of the text that a finding shows. `rest` is its line from there on.
+    fn find_marked_end(&self, span: Range<usize>, rest: &str) -> usize {
+        let (written, after) = rest.split_at_checked(span.len()).unwrap_or((rest, ""));
+        if let Some(value) = after.strip_prefix(": ")
+            && self.kind == FileKind::Manifest
+            && !value.starts_with('{')
+        {
+            // A misspelled field keeps its value.
+            let end = if value.starts_with('[') { "]{" } else { ",}" };
+            return span.end + 2 + value.find(|next| end.contains(next)).unwrap_or(value.len());
+        }
+        // The fields of a map are not marked themselves.
+        let is_quoted = written.starts_with(['"', '\'']) && !written.contains("\": ");
+        match written.find(": ").or_else(|| written.find("\":")) {
+            Some(colon) if !is_quoted => span.start + colon,
+            _ => span.end,
         }
     }
 
-    /// Only the ranges that were passed to [`Self::mask`] may be printed.
-    pub(crate) fn text(&self) -> &str {
-        &self.text
-    }
-
-    /// Whether a line has doubtful text, or has not been searched.
-    pub(crate) fn is_doubtful(&self, line: Range<usize>) -> bool {
-        let section = &self.sections[self.find_section(line.start)];
-        let relative = line.start - section.range.start..line.end - section.range.start;
-        section.secrets.as_ref().is_none_or(|secrets| secrets.is_doubtful(relative))
-    }
-
-    fn find_section(&self, offset: usize) -> usize {
-        self.sections.partition_point(|section| section.range.start <= offset) - 1
+    fn find_secrets(&mut self, line: Range<usize>) -> Vec<Range<usize>> {
+        let text = self.source.text();
+        let index = self.sections.partition_point(|section| section.range.start <= line.start) - 1;
+        let Section { range, secrets } = &mut self.sections[index];
+        let secrets = secrets.get_or_insert_with(|| {
+            let original = &text[range.clone()];
+            let mut secrets = if self.source.may_hold_secrets() {
+                SecretSpans::find(original)
+            } else {
+                SecretSpans::find_only_logins(original)
+            };
+            secrets.extend(self.known.find_ranges(original));
+            secrets
+        });
+        let content = text.get(line.clone()).unwrap_or_default();
+        let start = line.start + content.len() - content.trim_start_matches(' ').len();
+        let found = secrets.list_within(start - range.start..line.end - range.start);
+        let found = found.map(|secret| secret.start + range.start..secret.end + range.start);
+        let code = list_code(content).into_iter();
+        let code: Vec<_> =
+            code.map(|code| code.start + line.start..code.end + line.start).collect();
+        subtract_ranges(found.collect(), &code)
     }
 }

@@ -1,19 +1,32 @@
-//! Decides which values are secret. [`ValueContext::classify`] is the only such decision; the
-//! submodules apply it to parsed documents, to text that does not parse, and to JSON values.
+//! Decides which values a report shows.
+//!
+//! [`ValueContext::classify`] says which values are secret. They are never shown, and `tracing` follows
+//! them through a renderer. Any other value is shown if a finding marks it or a change edits it, or
+//! if `known_fields` or `forms` has a reason. The other submodules apply these decisions to parsed
+//! documents, to lines of text, and to JSON values.
 
 mod addresses;
 mod comments;
+mod embedded;
+mod forms;
 mod keys;
+mod known_fields;
+mod line_values;
 mod lines;
 mod logins;
 mod masked_source;
 mod mentions;
 mod prefilter;
+mod published;
 mod spans;
+mod template_code;
 #[cfg(test)]
 mod tests;
 mod text;
+mod tracing;
 mod trees;
+mod unchanged_values;
+mod unknown_values;
 mod values;
 
 pub(crate) use comments::strip_comments;
@@ -21,8 +34,11 @@ use keys::KeyRole;
 pub(crate) use logins::hide_logins;
 pub(crate) use masked_source::MaskedSource;
 pub(crate) use mentions::mentions_secrets;
-pub(crate) use spans::{LineSecrecy, SecretSpans};
+pub(crate) use prefilter::may_hold_secrets;
+pub(crate) use spans::SecretSpans;
+pub(crate) use tracing::SecretInputs;
 pub(crate) use trees::LocatedValue;
+pub(crate) use unknown_values::{FileKind, find_unknown_values};
 pub(crate) use values::{ManifestText, ManifestValue};
 
 use crate::base::model::cursor::Cursor;
@@ -52,6 +68,8 @@ pub(crate) struct ValueContext {
     scope: Scope,
     /// The role of the innermost key.
     key: KeyRole,
+    /// Whether a Secret has supplied a part of the value.
+    has_known_secret: bool,
 }
 
 /// The scopes that hold credentials sort last.
@@ -59,8 +77,6 @@ pub(crate) struct ValueContext {
 enum Scope {
     #[default]
     Ordinary,
-    /// Describes a profile or a Shoot, even in a file that handles secrets.
-    Public,
     /// A section of Gardener's API whose field `credentials` holds none.
     AboveCredentialSettings,
     /// That field: the schedule or state of a rotation.
@@ -152,11 +168,9 @@ impl ValueContext {
             | (Scope::SecretName | Scope::NamedSecret | Scope::Credential, _) => Scope::Credential,
             _ if map.is_dns_config => Scope::DnsSettings,
             _ if matches!(key, "autoRotation" | "status") => Scope::AboveCredentialSettings,
-            (_, KeyRole::PublicSection) => Scope::Public,
-            (Scope::Public, _) => Scope::Public,
             _ => Scope::Ordinary,
         };
-        Self { scope, key: role }
+        Self { scope, key: role, ..self }
     }
 
     /// Returns the context of an item in a list that has this context. `previous` is the text of the
@@ -175,14 +189,9 @@ impl ValueContext {
         Self { scope: self.scope.max(Scope::Credential), ..self }
     }
 
-    /// Returns the context for the two revisions of a value, into which a secret variable may have
-    /// been substituted.
+    /// Returns the context for the two revisions of a value, which a Secret may have supplied.
     pub(crate) fn for_values(self, values: Revisions<Cursor<'_>>) -> Self {
-        if values.into_iter().any(trees::has_substituted_secret) {
-            self.as_credential()
-        } else {
-            self
-        }
+        Self { has_known_secret: values.into_iter().any(trees::has_known_secret), ..self }
     }
 
     /// Like [`Self::enter`], for a field of a map that has two revisions. The stricter one counts.
@@ -205,7 +214,11 @@ impl ValueContext {
         };
         if text::is_inert(text) {
             Secrecy::Public
-        } else if self.holds_credentials() || is_bearer_value || text::contains_credential(text) {
+        } else if self.holds_credentials()
+            || is_bearer_value
+            || self.has_known_secret && !forms::is_harmless(text)
+            || text::contains_credential(text)
+        {
             Secrecy::Secret
         } else if logins::find_logins(text).is_empty() {
             Secrecy::Public

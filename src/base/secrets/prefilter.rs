@@ -50,7 +50,7 @@ fn ends_with(letters: u64, word: u64) -> bool {
 
 /// Returns `false` only if no value or comment in `text` is secret, apart from logins. Like the
 /// classification of keys, this ignores everything but letters.
-pub(super) fn may_hold_secrets(text: &str) -> bool {
+pub(crate) fn may_hold_secrets(text: &str) -> bool {
     // An escape or a `!!binary` tag can spell any word.
     if memchr::memchr2(b'\\', b'!', text.as_bytes()).is_some() {
         return true;
@@ -77,7 +77,7 @@ pub(super) fn may_hold_secrets(text: &str) -> bool {
 impl Source {
     /// Returns `false` only if the file has no secret, apart from logins.
     pub(crate) fn may_hold_secrets(&self) -> bool {
-        !self.substituted_secrets.is_empty()
+        !self.known_secrets.is_empty()
             || *self.has_sensitive_words.get_or_init(|| may_hold_secrets(self.text()))
     }
 }

@@ -13,38 +13,23 @@ use crate::base::yaml::{self, ProblemKind, YamlDocument};
 /// A syntax error can detach a value from a key that is this many lines away.
 const DAMAGE_REACH: usize = 2;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum LineSecrecy {
-    Public,
-    /// Nothing marks the value as a secret, but it is close to one. It is shown only if it is the
-    /// subject of a finding or an edit.
-    Doubtful,
-    Secret,
-}
-
-/// Both lists are sorted, and their ranges do not overlap.
 #[derive(Debug, Default)]
 pub(crate) struct SecretSpans {
+    /// The ranges are sorted, and do not overlap.
     secret: Vec<Range<usize>>,
-    doubtful: Vec<Range<usize>>,
 }
 
 impl SecretSpans {
-    /// Finds the secrets of a file. If it `is_confidential`, any of its values may feed a Secret.
-    pub(crate) fn find(text: &str, is_confidential: bool) -> Self {
-        if is_confidential || may_hold_secrets(text) {
-            Self::search(text, is_confidential)
-        } else {
-            Self::find_only_logins(text)
-        }
+    pub(crate) fn find(text: &str) -> Self {
+        if may_hold_secrets(text) { Self::search(text) } else { Self::find_only_logins(text) }
     }
 
     pub(super) fn find_only_logins(text: &str) -> Self {
-        Self { secret: merge(find_logins(text)), doubtful: Vec::new() }
+        Self { secret: merge(find_logins(text)) }
     }
 
-    fn search(text: &str, is_confidential: bool) -> Self {
-        let mut spans = Self { secret: find_logins(text), doubtful: Vec::new() };
+    fn search(text: &str) -> Self {
+        let mut spans = Self { secret: find_logins(text) };
         let mut end = 0;
         let documents = yaml::read(text);
         spans.add_split_documents(text, &documents);
@@ -53,21 +38,20 @@ impl SecretSpans {
             if text.get(end..range.start).and(text.get(range.clone())).is_none() {
                 continue;
             }
-            spans.add_lines(&scan_lines(text, end..range.start), is_confidential);
+            spans.add_lines(&scan_lines(text, end..range.start));
             end = range.end;
             spans.add_scalars(text, document);
             if !document.problems.is_empty() {
                 let lines = scan_lines(text, range);
-                let has_secrets = lines.iter().any(ScannedLine::is_about_secret);
-                spans.add_lines(&lines, is_confidential || has_secrets && document.incomplete);
+                spans.add_lines(&lines);
                 spans.add_damaged_lines(&lines, document);
-            } else if is_confidential || text[range.clone()].contains('#') {
-                spans.add_comments(&scan_lines(text, range), is_confidential);
+            } else if text[range.clone()].contains('#') {
+                spans.add_comments(&scan_lines(text, range));
             }
         }
         // The parser can stop before the end of a damaged file.
-        spans.add_lines(&scan_lines(text, end..text.len()), is_confidential);
-        Self { secret: merge(spans.secret), doubtful: merge(spans.doubtful) }
+        spans.add_lines(&scan_lines(text, end..text.len()));
+        Self { secret: merge(spans.secret) }
     }
 
     /// A line such as `-----BEGIN` ends a document by accident, and separates a value from its key.
@@ -84,7 +68,7 @@ impl SecretSpans {
                 let continued = lines.take_while(|line| line.trim_end() != "---");
                 end = separator + continued.map(str::len).sum::<usize>();
                 if text.get(start..end).is_some() {
-                    self.add_lines(&scan_lines(text, start..end), false);
+                    self.add_lines(&scan_lines(text, start..end));
                 }
             }
         }
@@ -115,7 +99,7 @@ impl SecretSpans {
         if written.contains('\n') && !context.holds_credentials() {
             let lines = scan_lines(text, range.clone());
             if lines.iter().any(|line| line.has_secret_value) {
-                return self.add_lines(&lines, true);
+                return self.add_lines(&lines);
             }
         }
         self.secret.push(range);
@@ -145,27 +129,23 @@ impl SecretSpans {
     }
 
     /// Adds secrets that only the caller knows.
-    pub(super) fn extend(&mut self, ranges: Vec<Range<usize>>) {
+    pub(crate) fn extend(&mut self, ranges: Vec<Range<usize>>) {
         self.secret.extend(ranges);
         self.secret = merge(std::mem::take(&mut self.secret));
     }
 
-    fn add_lines(&mut self, lines: &[ScannedLine], is_confidential: bool) {
+    fn add_lines(&mut self, lines: &[ScannedLine]) {
         let secret = lines.iter().filter(|line| line.has_secret_value);
         self.secret.extend(secret.map(|line| line.rest.clone()));
-        self.add_comments(lines, is_confidential);
+        self.add_comments(lines);
     }
 
-    /// Adds what a tree does not have: comments, and the values that are merely doubtful.
-    fn add_comments(&mut self, lines: &[ScannedLine], is_confidential: bool) {
+    /// A tree does not have the comments.
+    fn add_comments(&mut self, lines: &[ScannedLine]) {
         for line in lines {
-            if line.has_secret_comment {
+            let is_alone = line.rest == line.comment;
+            if line.has_secret_comment || is_alone && line.is_about_secret() {
                 self.secret.push(line.comment.clone());
-            }
-            if is_confidential && !line.is_public() {
-                self.doubtful.push(line.rest.clone());
-            } else if line.is_about_secret() {
-                self.doubtful.push(line.comment.clone());
             }
         }
     }
@@ -195,56 +175,21 @@ impl SecretSpans {
         self.secret.iter().filter_map(|range| text.get(range.clone())).collect()
     }
 
-    pub(super) fn has_secrets(&self) -> bool {
-        !self.secret.is_empty()
+    /// Whether a line, or any other range of bytes, has a secret.
+    pub(crate) fn overlap(&self, range: Range<usize>) -> bool {
+        self.list_within(range).next().is_some()
     }
 
-    /// Classifies a line, or any other range of bytes.
-    pub(crate) fn classify(&self, line: Range<usize>) -> LineSecrecy {
-        if overlaps(&self.secret, &line) {
-            LineSecrecy::Secret
-        } else if self.is_doubtful(line) {
-            LineSecrecy::Doubtful
-        } else {
-            LineSecrecy::Public
-        }
-    }
-
-    /// Whether a line has doubtful text, possibly beside a secret.
-    pub(crate) fn is_doubtful(&self, line: Range<usize>) -> bool {
-        overlaps(&self.doubtful, &line)
-    }
-
-    /// Classifies each line of the text in which the secrets were found.
-    pub(crate) fn classify_lines(&self, text: &str) -> Vec<LineSecrecy> {
-        let mut start = 0;
-        let classify = |line: &str| {
-            start += line.len();
-            self.classify(start - line.len()..start)
-        };
-        text.split_inclusive('\n').map(classify).collect()
-    }
-
-    /// Overwrites the secrets with asterisks. `text` must have the byte offsets of the original.
-    pub(crate) fn mask(&self, text: &str) -> String {
-        let mut bytes = text.as_bytes().to_vec();
-        for range in &self.secret {
-            let secret = bytes.get_mut(range.clone()).unwrap_or_default();
-            for line in secret.split_mut(|byte| matches!(byte, b'\n' | b'\r')) {
-                let indentation = line.iter().take_while(|byte| **byte == b' ').count();
-                line[indentation..].fill(b'*');
-            }
-        }
-        String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(text.len()))
+    /// Lists the parts of the secrets that are in a range.
+    pub(super) fn list_within(&self, range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+        let Range { start, end } = range;
+        let first = self.secret.partition_point(|secret| secret.end <= start);
+        let secrets = self.secret[first..].iter().take_while(move |secret| secret.start < end);
+        secrets.map(move |secret| secret.start.max(start)..secret.end.min(end))
     }
 }
 
-fn overlaps(ranges: &[Range<usize>], line: &Range<usize>) -> bool {
-    let index = ranges.partition_point(|range| range.end <= line.start);
-    ranges.get(index).is_some_and(|range| range.start < line.end)
-}
-
-fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+pub(super) fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.retain(|range| !range.is_empty());
     ranges.stable_sort_by_key(|range| range.start);
     ranges.dedup_by(|next, previous| {

@@ -1,10 +1,14 @@
 use super::keys::list_sensitive_words;
 use super::prefilter::may_hold_secrets;
-use super::{MaskedSource, SecretSpans, hide_logins};
-use crate::base::source::Source;
+use super::{FileKind, MaskedSource, SecretSpans, hide_logins};
+use crate::base::source::{KnownSecrets, Source};
 
 fn mask(text: &str) -> String {
-    SecretSpans::find(text, false).mask(text)
+    let mut bytes = text.as_bytes().to_vec();
+    for range in SecretSpans::find(text).list_within(0..text.len()) {
+        bytes[range].fill(b'*');
+    }
+    String::from_utf8(bytes).unwrap()
 }
 
 #[test]
@@ -134,9 +138,11 @@ fn a_quoted_line_is_masked_as_in_the_whole_file() {
     let expected = mask(text);
     for index in 0..text.lines().count() {
         let line = source.line_span(index).range();
-        let mut masked = MaskedSource::new(&source, text.into());
-        masked.mask(line.clone());
-        assert_eq!(masked.text()[line.clone()], expected[line]);
+        let mut masked = MaskedSource::new(&source, FileKind::Known, KnownSecrets::default());
+        let hidden = masked.find_hidden(line.clone(), &[]);
+        let length: usize = hidden.iter().map(ExactSizeIterator::len).sum();
+        let expected = &expected[line.clone()];
+        assert_eq!(length, expected.matches('*').count() - text[line].matches('*').count());
     }
 }
 
@@ -145,4 +151,63 @@ fn an_edited_source_is_searched_again() {
     let source = Source::new("a.yaml", "a: b");
     assert!(!source.may_hold_secrets());
     assert!(source.with_text("token: b").may_hold_secrets());
+}
+
+/// Returns a text as an excerpt shows it if nothing is marked.
+fn quote(text: &str) -> String {
+    let source = Source::new("values.yaml", text);
+    let mut masked = MaskedSource::new(&source, FileKind::Other, KnownSecrets::default());
+    let mut bytes = text.as_bytes().to_vec();
+    for line in 0..text.lines().count() {
+        for range in masked.find_hidden(source.line_span(line).range(), &[]) {
+            bytes[range].fill(b'*');
+        }
+    }
+    String::from_utf8(bytes).unwrap()
+}
+
+#[test]
+fn an_excerpt_hides_values_without_a_reason() {
+    for text in [
+        "serviceaccount.json: hunter2",
+        "serviceAccount: hunter2",
+        "key: hunter2",
+        "config: {seed: hunter2}",
+        "agent: {region: north, seed: 'it''s hunter2'}",
+        r#"{"region":"north","seed":"a \" hunter2"}"#,
+        "seed:\n- hunter2",
+        "seed: |\n  a hunter2: b\n  hunter2\n",
+        "seed: a, b: hunter2",
+        "seed: a # hunter2",
+        "# seed: hunter2",
+        "SEED=hunter2",
+        "workers:\n- providerConfig:\n    seed: hunter2",
+        "- op: add\n  path: /spec/region\n- op: add\n  value: hunter2\n  path: /spec/seed",
+        "- {op: add, path: /spec/seed, value: hunter2}",
+        r#"seed: {{ .Values.seed | default "hunter2" }}"#,
+        r#"password: {{ .Values.seed | default "hunter2" }}"#,
+        r#"{{- $seed := "hunter2" }}"#,
+        "seed: {{ .Values.user }}:hunter2",
+    ] {
+        assert_eq!(quote(text).matches('*').count().min(7), 7, "{text}");
+        assert!(!quote(text).contains("hunter2"), "{text}");
+    }
+}
+
+#[test]
+fn an_excerpt_shows_known_fields_and_code() {
+    for text in [
+        "region: north # near the users",
+        "kubernetesVersion: 1.34.3\nreplicas: 3\nsince: 2026-01-31\ndisk: 50Gi\nenabled: true",
+        "workers:\n- flavor: m5.large\n  taints: [{key: gpu, value: a100}]",
+        "labels:\n  team: shop",
+        "zones:\n- north-a",
+        "base: &base\n  name: web\nother:\n  <<: *base",
+        "- op: replace\n  path: /spec/region\n  value: north",
+        "- {op: replace, path: /spec/provider/workers/0/machine/type, value: m5.large}",
+        "{{- if .Values.token }}\npassword: {{ .Values.token | b64enc }}\n{{- end }}",
+        r#"seed: {{ include "chart.seed" . | quote }}"#,
+    ] {
+        assert_eq!(quote(text), text);
+    }
 }

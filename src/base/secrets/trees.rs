@@ -78,7 +78,7 @@ impl<'t> LocatedValue<'t> {
         };
         !matches!(self.tree.value(node), NodeValue::Null | NodeValue::Bool(_))
             && (self.context.classify(text) == Secrecy::Secret
-                || self.tree.substituted_secrets.occur_in(text))
+                || self.tree.known_secrets.occur_in(text))
     }
 
     /// Whether this is a password in braces, which YAML reads as a map whose keys have no values.
@@ -137,19 +137,19 @@ impl<'t> LocatedValue<'t> {
     }
 }
 
-/// Whether a secret variable has been substituted anywhere in a value.
-pub(super) fn has_substituted_secret(value: Cursor<'_>) -> bool {
+/// Whether a Secret or a secret variable has supplied any part of a value.
+pub(super) fn has_known_secret(value: Cursor<'_>) -> bool {
     let tree = value.tree();
     let Some(node) = value.node() else {
         return false;
     };
-    if tree.substituted_secrets.is_empty() {
+    if tree.known_secrets.is_empty() {
         return false;
     }
     let mut is_found = false;
     LocatedValue { tree, node, context: ValueContext::default() }.visit(|value, _| {
         if let NodeKind::Scalar { text, .. } = tree.node(value.node).kind {
-            is_found |= tree.substituted_secrets.occur_in(text);
+            is_found |= tree.known_secrets.occur_in(text);
         }
     });
     is_found

@@ -7,9 +7,10 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use serde_json::Value;
 
 use super::addresses::mask_address;
+use super::embedded::parse_embedded;
+use super::unchanged_values::hide_unchanged;
 use super::{HIDDEN, MapIdentity, Secrecy, ValueContext, hide_logins};
 use crate::base::revisions::Revisions;
-use crate::base::yaml;
 
 /// A value of a manifest or of the settings, with what its path says about it. It displays as
 /// masked JSON. No method may return the original.
@@ -17,6 +18,8 @@ use crate::base::yaml;
 pub(crate) struct ManifestValue<T = Value> {
     value: T,
     context: ValueContext,
+    /// The keys that lead to an edited field, whose unchanged parts need a reason to be shown.
+    keys: Option<Vec<String>>,
 }
 
 /// A scalar, which displays without quotes.
@@ -24,7 +27,7 @@ pub(crate) type ManifestText = ManifestValue<String>;
 
 impl<T> ManifestValue<T> {
     pub(crate) fn new(context: ValueContext, value: T) -> Self {
-        Self { value, context }
+        Self { value, context, keys: None }
     }
 }
 
@@ -37,6 +40,10 @@ impl ManifestText {
 impl ManifestValue {
     pub(crate) fn from_document(root: Value) -> Self {
         Self::new(ValueContext::default(), root)
+    }
+
+    pub(crate) fn for_edited_field(context: ValueContext, keys: &[&str], value: Value) -> Self {
+        Self { value, context, keys: Some(keys.iter().map(|key| (*key).to_owned()).collect()) }
     }
 
     /// Returns the value without its secrets.
@@ -76,14 +83,22 @@ impl ManifestValue {
 
     /// Replaces each YAML or JSON document in a string by its content, so that it is compared by field.
     pub(crate) fn parse_embedded(self) -> Self {
-        Self::new(self.context, parse_embedded(self.value))
+        Self { value: parse_embedded(self.value), ..self }
     }
 }
 
 impl Revisions<Option<ManifestValue>> {
-    /// Returns the old and the new value without their secrets.
+    /// Returns the old and the new value without their secrets, and without the unknown values that
+    /// both have.
     pub(crate) fn mask(&self) -> Revisions<Option<Value>> {
-        self.as_ref().map(|value| value.as_ref().map(ManifestValue::mask))
+        let mut masked = self.as_ref().map(|value| value.as_ref().map(ManifestValue::mask));
+        let keys = self.new.as_ref().and_then(|value| value.keys.as_ref());
+        if let (Some(keys), Some(old), Some(new)) = (keys, &mut masked.old, &mut masked.new) {
+            let unhidden = old.clone();
+            hide_unchanged(old, new, keys);
+            hide_unchanged(new, &unhidden, keys);
+        }
+        masked
     }
 }
 
@@ -144,31 +159,14 @@ fn mask_json(context: ValueContext, value: &Value) -> Value {
     }
 }
 
-fn identify(map: &Value) -> MapIdentity<'_> {
+pub(super) fn identify(map: &Value) -> MapIdentity<'_> {
     MapIdentity::read(|key| map[key].as_str())
 }
 
-fn enter_items(
+pub(super) fn enter_items(
     list: ValueContext,
     items: &[Value],
 ) -> impl Iterator<Item = (ValueContext, &Value)> {
     let texts = items.iter().map(|item| item.as_str().unwrap_or_default());
     [""].into_iter().chain(texts).map(move |previous| list.enter_item(previous)).zip(items)
-}
-
-fn parse_embedded(value: Value) -> Value {
-    match value {
-        Value::String(text) if text.contains('\n') || text.starts_with('{') => {
-            let content = match yaml::read(&text).as_slice() {
-                [document] if document.problems.is_empty() => document.to_json(),
-                _ => None,
-            };
-            content.filter(Value::is_object).unwrap_or(Value::String(text))
-        }
-        Value::Array(items) => items.into_iter().map(parse_embedded).collect(),
-        Value::Object(fields) => {
-            fields.into_iter().map(|(key, item)| (key, parse_embedded(item))).collect()
-        }
-        value => value,
-    }
 }

@@ -3,10 +3,10 @@
 mod field_evidence;
 mod helm_feature;
 mod helm_origin;
+pub(crate) mod known_secrets;
 mod line_origins;
 pub(crate) mod rendering;
 mod revisions;
-mod substituted_secrets;
 mod substitution;
 pub(crate) mod units;
 
@@ -22,9 +22,9 @@ use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::GardenerRelease;
 
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
+pub(crate) use known_secrets::KnownSecrets;
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
-pub(crate) use substituted_secrets::SubstitutedSecrets;
 pub(crate) use substitution::Substitution;
 
 /// A half-open byte range in a source file.
@@ -144,12 +144,14 @@ pub struct Source {
     pub(crate) embedding: Option<Embedding>,
     /// Whether this is the profile of a ManagedCloudProfile whose synchronized entries are unknown.
     pub(crate) lacks_synchronized_entries: bool,
-    /// The file may hold secrets, so excerpts show only the values that they point to.
+    /// Any value may be the data of a Secret, so excerpts show only those that they point to.
     pub(crate) is_confidential: bool,
-    /// Whether a confidential file is only used as a template of a chart, and never as values.
+    /// A renderer may put any value into a Secret, so not even a syntax error quotes one.
+    pub(crate) may_feed_secrets: bool,
+    /// Whether the file is a template of a chart that is not rendered.
     pub(crate) is_chart_template: bool,
     pub(crate) substitution: Substitution,
-    pub(crate) substituted_secrets: SubstitutedSecrets,
+    pub(crate) known_secrets: KnownSecrets,
     pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
     /// The positions in the file, if the text is an example that was converted to a manifest.
@@ -165,6 +167,8 @@ pub struct Source {
     pub(crate) blocks: OnceLock<String>,
     /// Caches [`Source::may_hold_secrets`].
     pub(super) has_sensitive_words: OnceLock<bool>,
+    /// Caches the names that the profiles in this file define.
+    pub(super) profile_names: OnceLock<HashSet<String>>,
 }
 
 /// Describes a text that holds objects from an export.
@@ -226,6 +230,7 @@ impl Source {
             path: Some(format!("{}#{}", self.path(), label.replace('/', "_"))),
             embedding: Some(embedding),
             is_confidential: false,
+            may_feed_secrets: false,
             is_chart_template: false,
             substitution: self.substitution.max(Substitution::default()),
             ..self.with_text(text)
@@ -341,6 +346,7 @@ impl Source {
             root: self.root.clone(),
             text: Arc::new(text.into()),
             has_sensitive_words: OnceLock::new(),
+            profile_names: OnceLock::new(),
             encoding: self.encoding.clone(),
             searched: self.searched,
             is_escaped: self.is_escaped,
@@ -349,9 +355,10 @@ impl Source {
             embedding: self.embedding,
             lacks_synchronized_entries: self.lacks_synchronized_entries,
             is_confidential: self.is_confidential,
+            may_feed_secrets: self.may_feed_secrets,
             is_chart_template: self.is_chart_template,
             substitution: self.substitution,
-            substituted_secrets: self.substituted_secrets.clone(),
+            known_secrets: self.known_secrets.clone(),
             helm_feature: self.helm_feature.clone(),
             release: self.release,
             shoot_gates: self.shoot_gates,
@@ -713,6 +720,29 @@ impl Sources {
     }
 
     /// Applies to all files, including those that are added later.
+    pub(crate) fn add_known_secrets(&mut self, id: FileId, values: Vec<String>) {
+        if !values.is_empty()
+            && let Some(source) = self.files.get_mut(id.0 as usize)
+        {
+            Arc::make_mut(source).known_secrets.extend(values);
+        }
+    }
+
+    pub(crate) fn mark_as_feeding_secrets(&mut self, id: FileId) {
+        if let Some(source) = self.files.get_mut(id.0 as usize)
+            && !source.may_feed_secrets
+        {
+            Arc::make_mut(source).may_feed_secrets = true;
+        }
+    }
+
+    /// Records that any value of a file may be the data of a Secret.
+    pub(crate) fn mark_confidential(&mut self, id: FileId) {
+        if let Some(source) = self.files.get_mut(id.0 as usize) {
+            Arc::make_mut(source).is_confidential = true;
+        }
+    }
+
     pub(crate) fn set_machine_catalogs(&mut self, catalogs: &Arc<MachineCatalogs>) {
         self.deployment.machine_catalogs = Some(Arc::clone(catalogs));
         for file in &mut self.files {

@@ -8,7 +8,7 @@ pub(crate) enum Substitution {
     Decryption,
     /// `${NAME}`, as Flux replaces it.
     Variables,
-    /// `{{ … }}` and `$NAME`.
+    /// `{{ … }}`, `(( … ))` and `$NAME`.
     Expressions,
     /// `<NAME>`, `__NAME__`, `@NAME@`, `%NAME%`, `$(NAME)` and words such as `REPLACE_ME`.
     #[default]

@@ -36,7 +36,7 @@ impl Tree<'_> {
         let mut copier =
             TreeCopier { original: self, copy: Tree::with_capacity(text, span.len(), self.json) };
         copier.copy.substitution = self.substitution;
-        copier.copy.substituted_secrets = self.substituted_secrets.clone();
+        copier.copy.known_secrets = self.known_secrets.clone();
         copier.copy.root = copier.copy_value(Some(root), span, edits, 0);
         copier.copy
     }

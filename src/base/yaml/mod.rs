@@ -18,6 +18,7 @@ mod problem;
 mod quick;
 mod repair;
 mod resolve;
+mod sops;
 mod split;
 mod template;
 mod text;
@@ -43,6 +44,7 @@ pub(crate) use placeholder::{
 };
 pub use problem::{ProblemKind, SyntaxProblem};
 pub use resolve::base64;
+pub(crate) use sops::has_sops_metadata;
 pub(crate) use template::mask_expressions;
 pub use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
 pub use text::TextError;

@@ -103,11 +103,22 @@ fn match_start(rest: &str, previous: Option<u8>) -> Option<(usize, Substitution)
         b'$' if !rest.starts_with("$(") && !is_in_word && previous != Some(b'$') => {
             match_variable(rest)
         }
+        b'(' if rest.starts_with("(( ") && previous != Some(b'$') => match_spiff(rest),
         b'<' | b'$' | b'(' | b'@' | b'%' => {
             delimited.into_iter().find_map(|(open, close)| match_delimited(rest, open, close))
         }
         _ => None,
     }
+}
+
+/// An expression of spiff or Spruce can have parentheses of its own.
+fn match_spiff(rest: &str) -> Option<(usize, Substitution)> {
+    let mut depth = 0_usize;
+    let length = rest.bytes().take(template::LONGEST).position(|byte| {
+        depth = (depth + usize::from(byte == b'(')).saturating_sub(usize::from(byte == b')'));
+        depth == 0
+    })? + 1;
+    rest[..length].ends_with("))").then_some((length, Substitution::Expressions))
 }
 
 /// Returns the start of `text` that consists of letters, digits and `punctuation`.
@@ -267,6 +278,7 @@ mod tests {
             ("a-${NAME}", Variables, "NAME"),
             ("${{ env.NAME }}", Variables, "env.NAME"),
             ("{{ .Values.name }}", Expressions, "Values.name"),
+            ("(( (site.name) ))", Expressions, "site.name"),
             ("garden-$PROJECT", Expressions, "PROJECT"),
             ("0 <HOUR> * * *", Markers, "HOUR"),
             ("<<NAME>>-a", Markers, "NAME"),
@@ -296,6 +308,7 @@ mod tests {
             "a%C3%A4",
             "ask <OPS> first",
             "echo $HOME",
+            "if (( count > 1 )); then exit; fi",
             "^a$",
         ] {
             assert_eq!(find_placeholders(value, AmbiguousMarkers), [], "{value}");

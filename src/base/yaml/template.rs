@@ -29,7 +29,7 @@ impl fmt::Display for TemplateEngine {
 }
 
 /// The maximum length of a marker, which keeps the search linear on long lines of braces.
-const LONGEST: usize = 1024;
+pub(super) const LONGEST: usize = 1024;
 
 /// The words that open a block or include another template.
 const GO_KEYWORDS: [&str; 8] =

@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use super::resolve::may_be_typed;
 use crate::base::short_strings::bytes_equal;
-use crate::base::source::{Span, SubstitutedSecrets, Substitution};
+use crate::base::source::{KnownSecrets, Span, Substitution};
 
 /// A node of one [`Tree`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -288,7 +288,7 @@ pub struct Tree<'s> {
     pub(crate) json: bool,
     /// Which placeholders stand for unknown values.
     pub(crate) substitution: Substitution,
-    pub(crate) substituted_secrets: SubstitutedSecrets,
+    pub(crate) known_secrets: KnownSecrets,
     side_tables: Option<Box<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
@@ -352,7 +352,7 @@ impl<'s> Tree<'s> {
             root: self.root,
             json: self.json,
             substitution: self.substitution,
-            substituted_secrets: self.substituted_secrets,
+            known_secrets: self.known_secrets,
             side_tables: self.side_tables,
             null_items: self.null_items,
         }

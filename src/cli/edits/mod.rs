@@ -5,10 +5,10 @@ mod checksums;
 mod outcome;
 mod patch;
 mod preview;
+mod protection;
 mod refusals;
 mod resolution;
 mod review;
-mod sops;
 pub(super) mod verifier;
 
 use std::collections::BTreeMap;
@@ -23,7 +23,7 @@ use crate::base::model::time::Time;
 use crate::base::progress::Step;
 use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
-use crate::edit::{FileTexts, TransferObstacle};
+use crate::edit::{FileTexts, KeptComments, TransferObstacle};
 use crate::host::disk::replace_input;
 use crate::host::signals::with_signals_deferred;
 use crate::host::{CliError, CliResult, Exit, Io};
@@ -40,10 +40,11 @@ use crate::output::views::migrate::MigrationReport;
 
 pub(super) use outcome::{EditOutcome, NO_FILES_CHANGED};
 pub(super) use patch::{PatchedFile, print_patch};
+use protection::Protection;
+pub(super) use protection::print_refused_edit;
 pub(super) use refusals::Refusals;
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};
-pub(super) use sops::print_refused_edit;
 
 /// The last midnight that RFC 3339 can represent, 9999-12-31.
 const LAST_MIDNIGHT: i64 = 253_402_214_400;
@@ -112,6 +113,8 @@ pub(super) struct PendingEdits {
     hints: Vec<String>,
     /// Whether an edit is unsafe or impossible, so that none may be written.
     pub is_blocked: bool,
+    /// The comments of values and patches that must survive.
+    pub kept_comments: KeptComments,
 }
 
 impl PendingEdits {
@@ -127,6 +130,7 @@ impl PendingEdits {
             warnings: Vec::new(),
             hints: Vec::new(),
             is_blocked: false,
+            kept_comments: KeptComments::default(),
         }
     }
 
@@ -521,14 +525,21 @@ fn write_files(
     stdin: Option<FileId>,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
+    let files = || texts.iter().filter(|(file, _)| Some(**file) != stdin);
+    if let Some((file, protection)) =
+        files().find_map(|(file, _)| Some((file, Protection::find(sources, *file)?)))
+    {
+        files().for_each(|(file, new)| print_refused_edit(sources, *file, new, io));
+        let error = io::Error::other(protection.describe());
+        return Err(CliError::write(sources.get(*file).name(), error));
+    }
     with_signals_deferred(|| {
         let mut written: Vec<(&Source, &str)> = Vec::new();
-        for (file, new) in texts.iter().filter(|(file, _)| Some(**file) != stdin) {
+        for (file, new) in files() {
             let old = sources.get(*file);
-            if let Err(error) = write_source(old, new, &io.cwd) {
-                print_refused_edit(old, new, io);
+            if let Err(error) = replace_source(old, new, &io.cwd) {
                 for (old, new) in written {
-                    if write_source(&old.with_text(new), old.text(), &io.cwd).is_err() {
+                    if replace_source(&old.with_text(new), old.text(), &io.cwd).is_err() {
                         io.complain(&format!("changed {} and could not restore it", old.name()));
                     }
                 }
@@ -544,8 +555,21 @@ fn write_files(
     Ok(())
 }
 
+/// Writes one file, unless it is protected.
+pub(super) fn write_source(
+    sources: &Sources,
+    file: FileId,
+    new: &str,
+    cwd: &Path,
+) -> io::Result<()> {
+    match Protection::find(sources, file) {
+        Some(protection) => Err(io::Error::other(protection.describe())),
+        None => replace_source(sources.get(file), new, cwd),
+    }
+}
+
 /// Replaces the file that `source` was read from, keeping its encoding.
-pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result<()> {
+fn replace_source(source: &Source, new: &str, cwd: &Path) -> io::Result<()> {
     if source.rendered_from().is_some() {
         return Err(io::Error::other("it is rendered output"));
     }
@@ -554,11 +578,6 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
     }
     if source.is_escaped() {
         return Err(io::Error::other("its name is not UTF-8; rename it first"));
-    }
-    if sops::has_checksum(source) {
-        return Err(io::Error::other(
-            "the checksum of SOPS covers its clear values, so it could no longer be decrypted",
-        ));
     }
     let encoding = source.encoding();
     replace_input(&cwd.join(source.name()), &encoding.encode(source.text()), &encoding.encode(new))

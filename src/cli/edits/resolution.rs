@@ -288,7 +288,14 @@ impl FileEdits {
             return Err(SourceEditError::Embedded { manifest: intended.name().to_owned() });
         }
         let before = self.texts.clone();
-        self.edit_inputs(renderer, loaded.landscape(), intended, &inputs, unedited)?;
+        let transfer = Transfer {
+            sources,
+            inputs: &inputs,
+            intended: intended.text(),
+            template: sources.find_helm_origin(intended),
+            kept_comments: edits.kept_comments,
+        };
+        self.edit_inputs(renderer, loaded.landscape(), intended, transfer, unedited)?;
         let changed = self.list_changed_files(&before, &inputs);
         if !changed.is_empty() {
             self.describe(&edits.descriptions[&file]);
@@ -306,16 +313,10 @@ impl FileEdits {
         renderer: &EditVerifier<'_, '_>,
         name: Option<&str>,
         intended: &Source,
-        inputs: &[FileId],
+        transfer: Transfer<'_>,
         unedited: &[UneditedLandscape<'_>],
     ) -> Result<(), SourceEditError> {
-        let sources = renderer.sources;
-        let transfer = Transfer {
-            sources,
-            inputs,
-            intended: intended.text(),
-            template: sources.find_helm_origin(intended),
-        };
+        let Transfer { sources, inputs, .. } = transfer;
         let mut try_render = |texts: &FileTexts| {
             renderer.render_manifest(name, intended, texts).ok().filter(|text| !text.is_empty())
         };

@@ -88,13 +88,14 @@ impl<'a> VerifiedFixes<'a> {
         let mut failed = BTreeSet::new();
         for file in files.into_iter().filter(|file| Some(*file) != loaded.stdin) {
             let source = loaded.sources.get(file);
-            if let Err(error) = write_source(source, result.sources.get(file).text(), &io.cwd) {
+            let new = result.sources.get(file).text();
+            if let Err(error) = write_source(&loaded.sources, file, new, &io.cwd) {
                 io.complain(&format!(
                     "cannot write {}: {}; nothing in it is fixed",
                     source.name(),
                     describe_io_error(&error)
                 ));
-                print_refused_edit(source, result.sources.get(file).text(), io);
+                print_refused_edit(&loaded.sources, file, new, io);
                 failed.insert(file);
             }
         }

@@ -18,6 +18,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt;
 
 use super::patch::{apply_edits, spans_conflict};
+use super::restored_comments::{KeptComments, restore_comments};
 use crate::analysis::source_map::EditedInputs;
 use crate::base::finding::Edit;
 use crate::base::limit::Limit;
@@ -93,6 +94,7 @@ pub(crate) struct Transfer<'a> {
     pub intended: &'a str,
     /// The result of [`Sources::find_helm_origin`].
     pub template: Option<&'a str>,
+    pub kept_comments: KeptComments,
 }
 
 impl Transfer<'_> {
@@ -106,6 +108,7 @@ impl Transfer<'_> {
         render: &mut dyn FnMut(&FileTexts) -> Option<String>,
     ) -> Result<(), Vec<UnresolvedChange>> {
         let original = rendered.clone();
+        let initial = texts.clone();
         // The number of origins that had no effect, by path.
         let mut failures: HashMap<String, usize> = HashMap::new();
         let mut rounds = 0..MAX_ROUNDS;
@@ -146,6 +149,11 @@ impl Transfer<'_> {
                 }
                 _ => failed.into_iter().for_each(|path| *failures.entry(path).or_default() += 1),
             }
+        }
+        // Only now is it known which comments have not moved to another entry.
+        for (file, text) in texts {
+            let before = self.text(&initial, *file);
+            *text = restore_comments(before, std::mem::take(text), self.kept_comments);
         }
         if unresolved.is_empty() { Ok(()) } else { Err(unresolved) }
     }

@@ -71,6 +71,8 @@ pub(crate) struct Implications {
     pub identities: HashMap<Place, Place>,
     /// The file that identifies each finding in its fingerprint. Empty if none has been moved.
     pub fingerprint_files: Vec<FileId>,
+    /// The files with an object that was not validated completely.
+    pub incomplete_files: BTreeSet<FileId>,
 }
 
 impl Implications {
@@ -126,6 +128,7 @@ impl Implications {
         self.migration_advice = self.migration_advice.take().or(other.migration_advice);
         self.recorded.extend(other.recorded);
         self.identities.extend(other.identities);
+        self.incomplete_files.extend(other.incomplete_files);
         #[expect(clippy::iter_over_hash_type, reason = "the result does not depend on the order")]
         for (subject, is_accepted) in other.is_accepted {
             self.add_object(&subject, is_accepted);

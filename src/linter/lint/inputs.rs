@@ -11,7 +11,7 @@ use crate::base::finding::{Edit, Origin, Severity};
 use crate::base::line_diff::diff_lines;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::{Repair, Reported};
-use crate::base::secrets::{HIDDEN, LineSecrecy, SecretSpans, mask_cell, mask_key};
+use crate::base::secrets::{HIDDEN, SecretSpans, mask_cell, mask_key};
 use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::yaml;
@@ -111,8 +111,7 @@ pub(super) fn report_mistake(
     let source = sources.get(mistake.place.file);
     let span = mistake.place.span;
     let written = source.slice(span).trim_matches(['"', '\'']);
-    let is_secret =
-        SecretSpans::find(source.text(), false).classify(span.range()) == LineSecrecy::Secret;
+    let is_secret = SecretSpans::find(source.text()).overlap(span.range());
     // Elsewhere the text resembles a word of the templates, or of Gardener.
     let is_arbitrary =
         matches!(mistake.kind, InputMistakeKind::DuplicateKey { .. } | InputMistakeKind::DottedKey);

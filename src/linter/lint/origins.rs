@@ -58,9 +58,7 @@ pub(crate) fn move_to_origins(
     }
     outcome.recount();
     for file in wrapped {
-        let mut source = sources.get(file).clone();
-        source.is_confidential = true;
-        sources.reuse(file, source);
+        sources.mark_confidential(file);
     }
 }
 

@@ -50,6 +50,7 @@ pub(super) fn build_outcome(
     } else {
         Implications::new(&findings, &objects, partial)
     };
+    implications.incomplete_files = partial.iter().map(|(file, _)| *file).collect();
     anchor_findings(&mut findings, all_files.iter().copied());
     record_origin_files(&mut findings, selection, sources);
     findings.retain(is_selected);
@@ -106,7 +107,9 @@ pub(super) fn build_outcome(
         let mut baseline = stored.clone();
         let mut of_inputs = InputBaseline::new(stored, sources);
         ignored += remove_in_either_form(&mut findings, |findings| {
-            baseline.remove_accepted(findings) + of_inputs.remove_accepted(findings)
+            remove_by_either_anchor(findings, |findings| {
+                baseline.remove_accepted(findings) + of_inputs.remove_accepted(findings)
+            })
         });
         tracker.record_filter(&findings, FilterReason::Suppressed);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
@@ -184,6 +187,28 @@ fn remove_in_either_form(
         swap_former_forms(findings);
     }
     count
+}
+
+/// Calls `remove` again with the anchors that hide no value, which a baseline may have.
+fn remove_by_either_anchor(
+    findings: &mut Vec<Reported>,
+    mut remove: impl FnMut(&mut Vec<Reported>) -> usize,
+) -> usize {
+    let mut count = remove(findings);
+    if findings.iter().any(|finding| finding.unmasked_anchor.is_some()) {
+        swap_anchors(findings);
+        count += remove(findings);
+        swap_anchors(findings);
+    }
+    count
+}
+
+fn swap_anchors(findings: &mut [Reported]) {
+    for finding in findings {
+        if let Some(other) = finding.unmasked_anchor.take() {
+            finding.unmasked_anchor = Some(std::mem::replace(&mut finding.anchor, other));
+        }
+    }
 }
 
 /// Exchanges the rule and place of each finding with its former ones, if it has any.
@@ -319,17 +344,8 @@ struct SuppressionAuditor<'a> {
 }
 
 impl SuppressionAuditor<'_> {
-    /// Whether a rule's lack of findings is conclusive. It is not if the rule needs all Shoots, or
-    /// stored objects that were not given.
     fn is_conclusive(&self, rule: &Rule) -> bool {
-        let is_checked = match rule.check {
-            RuleCheck::Provided(_) | RuleCheck::ProviderFault => {
-                self.settings.provider_rules != ProviderRules::Off
-            }
-            RuleCheck::Used(_) | RuleCheck::Silence(_) | RuleCheck::Baseline(_) => false,
-            _ => true,
-        };
-        is_checked && (!rule.needs_stored() || self.has_stored)
+        rule.is_conclusive(self.settings, self.has_stored)
     }
 
     fn is_partial(&self, file: FileId, document: Option<usize>) -> bool {

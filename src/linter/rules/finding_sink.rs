@@ -7,7 +7,10 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin};
 use crate::base::message::Message;
 use crate::base::reported::Reported;
-use crate::base::secrets::{HIDDEN, LocatedValue, Secrecy, ValueContext, hide_logins};
+use crate::base::secrets::{
+    FileKind, HIDDEN, LocatedValue, Secrecy, ValueContext, find_unknown_values, hide_logins,
+};
+use crate::base::source::{KnownSecrets, Span};
 
 /// A list of findings that accepts none without masking it.
 #[derive(Debug)]
@@ -38,6 +41,9 @@ impl<'a> FindingSink<'a> {
         hide_finding_logins(&mut finding);
         let item = item.filter(|item| item.file == finding.place.file);
         hide_secret_value(&mut finding, item, summary);
+        if let Some(item) = item {
+            hide_known_secrets(&mut finding, &item.document.tree.known_secrets);
+        }
         match &mut self.0 {
             Destination::Reported(findings) => findings.push(finding),
             Destination::Released(findings) => findings.push(finding.into_finding()),
@@ -60,6 +66,32 @@ fn hide_finding_logins(finding: &mut Reported) {
     finding.related.iter_mut().for_each(|label| hide(&mut label.text));
 }
 
+/// A message can quote other values than the one that it marks.
+fn hide_known_secrets(finding: &mut Reported, secrets: &KnownSecrets) {
+    if secrets.is_empty() {
+        return;
+    }
+    let hide = |text: &mut String| *text = secrets.replace_distinctive(text, HIDDEN);
+    let mut message = finding.to_message();
+    message.summary.iter_mut().chain([&mut message.text]).for_each(hide);
+    finding.set_message(message);
+    finding.help.iter_mut().for_each(hide);
+    finding.value.iter_mut().for_each(hide);
+    finding.related.iter_mut().for_each(|label| hide(&mut label.text));
+}
+
+/// Whether the value of a finding quotes a map with a value that an excerpt would hide.
+fn quotes_unknown_value(quoted: &str, item: &DecodedObject<'_>, span: Span) -> bool {
+    let source = item.source;
+    let first = source.line_index(span.start);
+    quoted.contains(':')
+        && (first..=source.line_index(span.end)).take(quoted.lines().count()).any(|line| {
+            let line = source.line_span(line).range();
+            let mut values = find_unknown_values(item.text, line, FileKind::Manifest).into_iter();
+            values.any(|value| item.text.get(value).is_some_and(|value| quoted.contains(value)))
+        })
+}
+
 /// Words a finding about a secret without its value.
 fn hide_secret_value(finding: &mut Reported, item: Option<&DecodedObject<'_>>, summary: &str) {
     let located = item.and_then(|item| LocatedValue::at(&item.document.tree, finding.place.span));
@@ -79,8 +111,11 @@ fn hide_secret_value(finding: &mut Reported, item: Option<&DecodedObject<'_>>, s
     let contains_secret = || {
         finding.origin != Origin::Size
             && value.is_collection()
-            && item.source.may_hold_secrets()
-            && !value.list_secrets().is_empty()
+            && (item.source.may_hold_secrets() && !value.list_secrets().is_empty()
+                || finding
+                    .value
+                    .as_ref()
+                    .is_some_and(|quoted| quotes_unknown_value(quoted, item, finding.place.span)))
     };
     if finding.value.is_some() && (is_secret || contains_secret()) {
         finding.value = Some(HIDDEN.to_owned());

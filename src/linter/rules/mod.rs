@@ -42,6 +42,7 @@ use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::{DecodedObject, OtherDocument, UnrenderedTemplate};
 use crate::analysis::messages;
 use crate::analysis::uses::in_use::UsageConflict;
+use crate::base::config::ProviderRules;
 use crate::base::config::Settings;
 use crate::base::config::baseline::BaselineEntry;
 use crate::base::deployment::ApplyMode;
@@ -478,6 +479,19 @@ impl Rule {
     #[must_use]
     pub fn needs_stored(&self) -> bool {
         matches!(role(self.name), Some(RuleRole::Update | RuleRole::Change))
+    }
+
+    /// Whether the rule's lack of findings is conclusive. It is not if the rule needs all Shoots, or
+    /// stored objects that were not given.
+    pub(crate) fn is_conclusive(&self, settings: &Settings, has_stored: bool) -> bool {
+        let is_checked = match self.check {
+            RuleCheck::Provided(_) | RuleCheck::ProviderFault => {
+                settings.provider_rules != ProviderRules::Off
+            }
+            RuleCheck::Used(_) | RuleCheck::Silence(_) | RuleCheck::Baseline(_) => false,
+            _ => true,
+        };
+        is_checked && (!self.needs_stored() || has_stored)
     }
 
     /// Creates a reporter for findings about a parsed object.

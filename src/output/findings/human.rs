@@ -230,7 +230,7 @@ pub fn write_fatal_error(
     let title = Some(ExcerptTitle { prefix: "", prefix_width: 0, path });
     let mut text = String::new();
     let excerpt = Excerpt { message, title, severity: Severity::Error, help, place, labels: &[] };
-    ExcerptRenderer::new(sources, options.terminal_options()).draw(&excerpt, &mut text)?;
+    ExcerptRenderer::for_settings(sources, options.terminal_options()).draw(&excerpt, &mut text)?;
     writeln!(out, "{text}")
 }
 

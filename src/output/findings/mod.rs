@@ -143,6 +143,22 @@ pub(crate) fn write_with_implications(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    if sources.list_rendered_secrets().is_empty() {
+        return write_format(format, outcome, implications, sources, options, out);
+    }
+    let mut report = Vec::new();
+    write_format(format, outcome, implications, sources, options, &mut report)?;
+    out.write_all(&sources.hide_rendered_secrets(report))
+}
+
+fn write_format(
+    format: FindingFormat,
+    outcome: &LintOutcome,
+    implications: &Implications,
+    sources: &Sources,
+    options: FindingDisplayOptions<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     match format {
         FindingFormat::Human => human::write(outcome, implications, sources, options, out),
         FindingFormat::Compact => compact::write(outcome, sources, options, out),

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::secrets::{LineSecrecy, Secrecy, SecretSpans, ValueContext};
-use crate::base::source::{FileId, Sources};
+use crate::base::secrets::{Secrecy, SecretSpans, ValueContext, find_unknown_values};
+use crate::base::source::{FileId, Source, Sources};
 
 #[derive(Default)]
 pub(super) struct PrintableFixes {
@@ -20,18 +20,34 @@ impl PrintableFixes {
     ) -> Option<&'f Fix> {
         let fix = finding.fix.as_ref()?;
         let source = sources.get(finding.place.file);
+        let known = sources.find_known_secrets(finding.place.file);
         let is_inserted = |word: &str| fix.edits.iter().any(|edit| edit.text.contains(word));
         let has_secret = |edit: &Edit| {
             let words = source.slice(edit.span).split(|c: char| !c.is_alphanumeric());
             let is_repeated = words.filter(|word| !word.is_empty()).any(is_inserted);
-            let find_secrets = || SecretSpans::find(source.text(), false);
+            let find_secrets = || SecretSpans::find(source.text());
             ValueContext::default().classify(&edit.text) != Secrecy::Public
+                || known.occur_in(&edit.text)
                 || is_repeated && {
                     let secrets =
                         self.secrets.entry(finding.place.file).or_insert_with(find_secrets);
-                    secrets.classify(edit.span.range()) == LineSecrecy::Secret
+                    secrets.overlap(edit.span.range()) || repeats_unknown_value(source, edit)
                 }
         };
         (!fix.edits.iter().any(has_secret)).then_some(fix)
     }
+}
+
+/// Whether an edit moves a value that an excerpt would hide, as it does if it indents a section.
+fn repeats_unknown_value(source: &Source, edit: &Edit) -> bool {
+    let kind = source.classify_for_excerpts();
+    let replaced = edit.span.range();
+    (source.line_index(edit.span.start)..=source.line_index(edit.span.end)).any(|line| {
+        let values = find_unknown_values(source.text(), source.line_span(line).range(), kind);
+        // A value at the start of the edit is its subject.
+        values
+            .into_iter()
+            .filter(|value| replaced.start + 1 < value.start && value.end <= replaced.end)
+            .any(|value| source.text().get(value).is_some_and(|value| edit.text.contains(value)))
+    })
 }

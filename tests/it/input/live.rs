@@ -448,3 +448,20 @@ fn a_profile_that_the_cluster_lacks_is_an_error() {
         assert_eq!(output.contains("does not exist in the cluster"), is_error, "{output}");
     }
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_time_limit_ends_the_processes_of_kubectl() {
+    let tools = install_kubectl("/bin/sleep 60 & echo $! > \"$0.helper\"; wait");
+    let dir = Dir::with(&[("profile.yaml", &profile())]);
+    let env = [("PATH", tools.path().to_str().unwrap())];
+    let ran = dir.run_with(&["uses", "--live", "--live-timeout=2"], "", &env);
+    assert_eq!(ran.exit, Exit::Failure);
+    let helper = fs::read_to_string(tools.path().join("kubectl.helper")).unwrap();
+    // A process that has ended has no command line, even before it is reaped.
+    let has_ended = |_| {
+        std::thread::sleep(std::time::Duration::from_millis(50));
+        fs::read(format!("/proc/{}/cmdline", helper.trim())).unwrap_or_default().is_empty()
+    };
+    assert!((0..100).any(has_ended));
+}

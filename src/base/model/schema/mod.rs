@@ -4,9 +4,11 @@
 mod definition;
 pub(crate) mod extensions;
 mod gardener;
+mod names;
 mod preview;
 
 pub use gardener::ROOTS;
+pub(crate) use names::list_field_shapes;
 
 use crate::base::short_strings::strings_equal;
 

@@ -66,7 +66,10 @@ pub(super) fn write_report(
     now: Time,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
-    let render = |format, is_terminal| format_report(args, format, result, now, is_terminal, io);
+    let render = |format, is_terminal| {
+        let report = format_report(args, format, result, now, is_terminal, io)?;
+        io::Result::Ok(result.1.hide_rendered_secrets(report))
+    };
     let mut stdout = Vec::new();
     for Destination { format, file } in destinations {
         let bytes = render(*format, file.is_none() && io.stdout_terminal)?;

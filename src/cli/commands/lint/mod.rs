@@ -1,15 +1,14 @@
 //! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
+mod baseline;
+mod baseline_coverage;
 mod sizes;
 mod upgrade;
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages;
-use crate::analysis::probes::list_data_files;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::limit::Limit;
@@ -20,12 +19,13 @@ use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::edits::{EditOutcome, NO_FILES_CHANGED};
 use crate::cli::fixes::{self, LandscapeFixes, VerifiedFixes};
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
+use crate::input::baseline::configured_path;
 use crate::input::flags::OperationArg;
 use crate::input::inputs::has_manifest_extension;
 use crate::input::landscapes::SourceError;
 use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::input::saved_reports::is_saved_report;
-use crate::input::{baseline, input_errors, settings};
+use crate::input::{input_errors, settings};
 use crate::linter::lint::{Implications, LintOutcome, SearchBudget, move_to_origins};
 use crate::ops::lint::fix::FixJob;
 use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
@@ -120,7 +120,7 @@ fn lint_and_report(
         return Err(CliError::input(suggest_input(landscapes)));
     }
     if args.write_baseline {
-        return write_baseline(args, landscapes, &outcome, io);
+        return baseline::write_baseline(args, landscapes, (&outcome, &implications), io);
     }
     input_errors::print_unreadable_users(&outcome.unread_users, sources, io);
     let is_ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
@@ -331,39 +331,6 @@ enum FindingsStream {
     Error,
 }
 
-/// Records the findings in the baseline, unless some input was unreadable.
-fn write_baseline(
-    args: &LintArgs,
-    landscapes: &[LoadedInputs<'_>],
-    outcome: &LintOutcome,
-    io: &mut Io<'_>,
-) -> CliResult {
-    let loaded = &landscapes[0];
-    let path = baseline::configured_path(&args.settings, loaded.reader.config(), &io.cwd)
-        .ok_or_else(|| {
-            CliError::usage(
-                "--write-baseline requires --baseline FILE, or `baseline` in .cpcap.yaml",
-            )
-        })?;
-    if !loaded.failures.is_empty() {
-        return Ok(Exit::Failure);
-    }
-    let name = path.display().to_string();
-    let inputs: Vec<InputFile> = landscapes
-        .iter()
-        .flat_map(LoadedInputs::all)
-        .chain(list_data_files(&loaded.sources))
-        .collect();
-    baseline::save_baseline(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
-        |error| CliError::operation(disk::describe_write_error(&name, &io.cwd.join(&path), &error)),
-    )?;
-    if !args.display.quiet {
-        let count = messages::pluralize(outcome.findings.len(), "finding");
-        drop(writeln!(io.stderr, "wrote {count} to {name}"));
-    }
-    Ok(Exit::Success)
-}
-
 /// Only the human and JSON formats can show `--statistics`.
 fn validate_statistics_format(args: &LintArgs, destinations: &[Destination]) -> CliResult<()> {
     let supports_statistics = |destination: &Destination| {
@@ -384,7 +351,7 @@ fn reject_overwriting_inputs(
 ) -> CliResult<()> {
     let rule_args = &args.settings;
     let config = loaded.reader.config();
-    let baseline = baseline::configured_path(rule_args, config, cwd);
+    let baseline = configured_path(rule_args, config, cwd);
     let config_path = config.map(|config| PathBuf::from(config.name()));
     let input_paths: Vec<&PathBuf> = args
         .paths

@@ -8,6 +8,7 @@ use crate::base::source::Source;
 use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
+use crate::edit::KeptComments;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::ops::migrate::{
@@ -166,6 +167,7 @@ fn select_single_text(plan: &MigrationPlan) -> CliResult<&str> {
 }
 
 fn record_edits(plan: &MigrationPlan, loaded: &LoadedInputs<'_>, edits: &mut PendingEdits) {
+    edits.kept_comments = KeptComments::All;
     for input in list_inputs(plan) {
         let descriptions = plan
             .profiles

@@ -15,7 +15,7 @@ use super::users::{AllowedChanges, FixUsers};
 use crate::analysis::source_map::SourceFix;
 use crate::base::source::FileId;
 use crate::cli::edits::verifier::EditedLandscape;
-use crate::edit::{FileTexts, Transfer, first_difference, input_files};
+use crate::edit::{FileTexts, KeptComments, Transfer, first_difference, input_files};
 use crate::host::CliResult;
 use crate::input::landscapes::{RenderedLandscape, name_manifest};
 
@@ -138,6 +138,7 @@ impl SourceEditor<'_, '_> {
 
     fn transfer<'t>(&'t self, target: &'t FixTarget<'_>) -> Transfer<'t> {
         Transfer {
+            kept_comments: KeptComments::Unrelated,
             sources: self.users.sources,
             inputs: &target.inputs,
             intended: target.intended,

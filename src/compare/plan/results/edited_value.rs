@@ -40,7 +40,10 @@ impl FieldEdit {
     }
 
     pub(crate) fn report_values(&self) -> Revisions<Option<ManifestValue>> {
-        self.values.clone().map(|value| Some(ManifestValue::new(self.context, value?)))
+        let keys = self.path.list_fields();
+        self.values
+            .clone()
+            .map(|value| Some(ManifestValue::for_edited_field(self.context, &keys, value?)))
     }
 
     /// Returns the machine type or image version whose capabilities the edit changes.

@@ -63,7 +63,7 @@ pub(crate) struct Kustomization {
     /// For each input, whether it is only read into generated Secrets.
     is_secret: BTreeMap<String, bool>,
     /// Whether a replacement or a variable may copy the data of a Secret into another object.
-    may_copy_secrets: bool,
+    pub(super) may_copy_secrets: bool,
     /// Whether the kustomization includes itself.
     pub is_circular: bool,
     /// Whether a kustomization lists a file above its own directory.
@@ -118,6 +118,12 @@ impl Kustomization {
     /// could then read is known to be in the repository.
     pub(crate) fn may_lift_restrictions(&self) -> bool {
         self.reads_outer_files && !self.has_ambiguous_reference && self.problems.is_empty()
+    }
+
+    /// Returns the inputs of generated Secrets, if their data may be copied into another object.
+    pub(super) fn copied_secret_inputs(&self) -> impl Iterator<Item = &String> {
+        let inputs = self.is_secret.iter();
+        inputs.filter(|(_, is_secret)| **is_secret && self.may_copy_secrets).map(|(path, _)| path)
     }
 
     /// Returns the inputs whose contents reach nothing but generated Secrets.

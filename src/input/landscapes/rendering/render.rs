@@ -1,6 +1,6 @@
 //! Runs `kustomize build` and `helm template` on untrusted input.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
-use crate::base::secrets::mentions_secrets;
+use crate::base::secrets::{SecretInputs, is_secret_variable, mentions_secrets};
 use crate::base::threads::lock;
 use crate::base::yaml;
 use crate::host::Io;
@@ -130,8 +130,12 @@ pub(crate) struct RenderJob {
     pub namespace: Option<String>,
     /// Kustomizations without `resources`, which are applied to the output in turn.
     pub post_renderers: Vec<Value>,
-    /// Whether the values come from a Secret.
-    pub has_secret_values: bool,
+    /// The values that the deployer has read from Secrets.
+    pub secret_values: SecretInputs,
+    /// The files with the data of the Secrets that can reach other objects.
+    pub secret_files: BTreeSet<String>,
+    /// Whether a replacement or a variable of Kustomize may copy the data of a Secret.
+    pub may_copy_secrets: bool,
     /// Why the job cannot run.
     pub problem: Option<RenderError>,
     /// Whether Helm installs the chart, so that its templates can see the cluster and the release.
@@ -202,6 +206,11 @@ impl RenderJob {
         let inputs = kustomization.inputs.iter().filter(|path| tree.contains(path));
         job.inputs = inputs.map(|path| RenderInput::in_place(path)).collect();
         let is_locked = |path: &&String| tree.read(path) == Err(SkipReason::Filtered);
+        job.may_copy_secrets = kustomization.may_copy_secrets;
+        for path in kustomization.copied_secret_inputs() {
+            job.secret_values.add_data(&tree.read_lossy(path));
+            job.secret_files.insert(path.clone());
+        }
         job.locked_secrets = kustomization.secret_inputs().filter(is_locked).cloned().collect();
         // A deployer can read values from a Secret.
         let has_deployer = |input: &RenderInput| {
@@ -398,6 +407,8 @@ impl RenderJob {
             problem: None,
             unsafe_schema: self.unsafe_schema.clone(),
             locked_secrets: self.locked_secrets.clone(),
+            secret_values: self.secret_values.clone(),
+            secret_files: self.secret_files.clone(),
             builds: self.builds.clone(),
             ignored: self.ignored.clone(),
             missing_dependency: self.missing_dependency.clone(),
@@ -722,7 +733,7 @@ impl RenderJob {
                     ChartRole::Data | ChartRole::Template
                 )
         };
-        self.has_secret_values
+        !self.secret_files.is_empty()
             || self.generated.values().any(|text| mentions_secrets(text))
             || self.inputs.iter().filter(is_rendered).any(|input| {
                 input.path.ends_with(".tgz") || mentions_secrets(&tree.read_lossy(&input.path))
@@ -755,14 +766,33 @@ impl RenderJob {
         self.inputs.iter().any(is_passed) && self.definitions.iter().all(|other| other != path)
     }
 
-    /// Returns the paths of the inputs that are templates of the chart or of a dependency.
-    pub(crate) fn list_templates(&self) -> HashSet<&str> {
-        let is_template = |input: &&RenderInput| {
-            self.renderer == Renderer::Helm
-                && self.classify(&input.destination) == ChartRole::Template
-                && !self.values_files.contains(&input.path)
-        };
-        self.inputs.iter().filter(is_template).map(|input| input.path.as_str()).collect()
+    /// Returns the secrets that the renderer may pass on under another key.
+    pub(crate) fn list_secret_inputs(&self, tree: &FileTree) -> SecretInputs {
+        let mut secrets = self.secret_values.clone();
+        let is_helm = self.renderer == Renderer::Helm;
+        if !is_helm && !self.may_copy_secrets {
+            return secrets;
+        }
+        for text in self.generated.values() {
+            secrets.add_file(text);
+        }
+        for RenderInput { path, destination } in &self.inputs {
+            if is_manifest_name(path) && (!is_helm || self.classify(destination) == ChartRole::Data)
+            {
+                secrets.add_file(&tree.read_lossy(path));
+            }
+        }
+        for (name, value) in self.list_assignments().filter_map(|flag| flag.split_once('=')) {
+            if is_secret_variable(name, value) {
+                secrets.add_data(value);
+            }
+        }
+        secrets
+    }
+
+    fn list_assignments(&self) -> impl Iterator<Item = &str> {
+        let flags = self.flags.iter();
+        flags.filter_map(|flag| flag.strip_prefix("--set=").or(flag.strip_prefix("--set-string=")))
     }
 
     fn secret_words(&self, tree: &FileTree) -> SecretWords {
@@ -796,11 +826,7 @@ impl RenderJob {
                 words.add_file(&text);
             }
         }
-        for assignment in self
-            .flags
-            .iter()
-            .filter_map(|flag| flag.strip_prefix("--set=").or(flag.strip_prefix("--set-string=")))
-        {
+        for assignment in self.list_assignments() {
             words.add_file(assignment);
         }
         for input in &self.inputs {

@@ -52,7 +52,7 @@ struct MessageWord<'m> {
 impl SecretWords {
     pub(crate) fn add_file(&mut self, text: &str) {
         let text = strip_comments(text);
-        for secret in SecretSpans::find(&text, false).list_secrets(&text) {
+        for secret in SecretSpans::find(&text).list_secrets(&text) {
             let words = secret.split(|c| is_delimiter(c) || c == '=');
             self.recognized.extend(words.map(|word| trim_syntax(word).to_owned()));
         }

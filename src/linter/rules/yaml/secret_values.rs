@@ -6,7 +6,7 @@ use super::{
 };
 use crate::base::message::Message;
 use crate::base::reported::Reported;
-use crate::base::secrets::{LineSecrecy, SecretSpans};
+use crate::base::secrets::SecretSpans;
 use crate::base::source::Source;
 use crate::linter::rules::Rule;
 
@@ -29,12 +29,11 @@ pub(crate) fn hide_secret_values(findings: &mut [Reported], source: &Source) {
         if QUOTING_RULES.iter().all(|rule| rule.name != finding.rule) {
             continue;
         }
-        let secrets = secrets.get_or_insert_with(|| SecretSpans::find(source.text(), false));
+        let secrets = secrets.get_or_insert_with(|| SecretSpans::find(source.text()));
         let is_secret = |start| {
             let line = source.line_span(source.line_index(start));
-            // Any value of a confidential input may feed a Secret.
-            source.is_confidential && source.rendered_from().is_none()
-                || secrets.classify(line.range()) == LineSecrecy::Secret
+            (source.is_confidential || source.may_feed_secrets) && source.rendered_from().is_none()
+                || secrets.overlap(line.range())
         };
         let mut places = finding.related.iter().map(|label| label.place).chain([finding.place]);
         if !places.any(|place| is_secret(place.span.start)) {

@@ -67,7 +67,10 @@ fn secret_values_are_masked_in_excerpts_and_renderer_errors() {
     };
     for (dir, expected) in [
         (chart(("README", "")), "login: *******"),
-        (chart(("live.yaml", "login: a\nversion: 1.33.9 # hunter2\n")), "version: 1.33.9*"),
+        (
+            chart(("live.yaml", "login: a\nversion: 1.33.9 # hunter2\n")),
+            "version: 1.33.9 # *******",
+        ),
         (chart(("chart/templates/fail.yaml", failing)), "invalid login ***"),
         (repository(&[("garden/kustomization.yaml", generator)]), "invalid literal source ***"),
     ] {

@@ -51,6 +51,7 @@ mod sources;
 #[cfg(unix)]
 mod template_mutation;
 mod units;
+mod unknown_values;
 mod unlisted_values;
 mod warnings;
 

@@ -12,7 +12,7 @@ use crate::common::sweep::Sample;
 use crate::common::{Dir, formats, git};
 
 /// Every marker has these digits, and no fixture has.
-const MARKER: &str = "7391846";
+pub(super) const MARKER: &str = "7391846";
 const SECRET_KEYS: [&str; 9] = [
     "password",
     "pwd",
@@ -144,6 +144,19 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
         let output = decode_json(ran.stdout) + &ran.stderr;
         assert!(!output.contains(MARKER), "{command:?}\n{text}\n{output}");
     }
+    assert_no_marker_in_check(dir, text);
+    assert_no_marker_in_baseline(dir, text);
+}
+
+pub(super) fn assert_no_marker_in_baseline(dir: &Dir, text: &str) {
+    dir.run(&["lint", "--level=note", "--baseline=baseline.json", "--write-baseline"]);
+    if let Ok(baseline) = fs::read_to_string(dir.path().join("baseline.json")) {
+        assert!(!baseline.contains(MARKER), "{text}\n{baseline}");
+        fs::remove_file(dir.path().join("baseline.json")).unwrap();
+    }
+}
+
+pub(super) fn assert_no_marker_in_check(dir: &Dir, text: &str) {
     let reports = Dir::new();
     let flags: Vec<String> = formats("check")
         .iter()

@@ -203,11 +203,14 @@ pub(super) fn add_values(
         let found = objects.find(&reference);
         let files = found.map_or(&[][..], |source| &source.files);
         unit.definitions.extend_from_slice(files);
-        job.has_secret_values |= found.is_some() && reference.kind == "Secret";
         let key = read_values_key(item);
         let subject = format!("the key `{key}` of the {} `{}`", reference.kind, reference.name);
         let has_key = found.map(|source| list_keys(&source.object).any(|name| name == key));
         let text = found.and_then(|source| read_key(&source.object, key));
+        if found.is_some() && reference.kind == "Secret" {
+            job.secret_files.extend(files.iter().cloned());
+            job.secret_values.add_data(text.as_deref().unwrap_or_default());
+        }
         match (text, string_at(item, "/targetPath")) {
             (Some(text), "") if is_opaque(&text) => {
                 is_complete = false;

@@ -59,11 +59,8 @@ impl ManifestLoader<'_> {
     fn reject_file(&mut self, revision: Revision<'_>, path: &str, target: &str) {
         let tree = revision.tree;
         let Ok(input) = self.read(revision, path, false) else { return };
-        // Any of its values may feed a Secret.
         if tree.files_in(target).iter().any(|file| mentions_secrets(&tree.read_lossy(file))) {
-            let mut source = self.sources.get(input.file).clone();
-            source.is_confidential = true;
-            self.sources.reuse(input.file, source);
+            self.sources.mark_as_feeding_secrets(input.file);
         }
         let job = RenderJob::copy(path, "");
         let rendering = self

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::model::object::GROUP;
-use crate::base::secrets::mentions_secrets;
+use crate::base::secrets::{SecretInputs, mentions_secrets};
 use crate::base::source::FileId;
 use crate::base::source::rendering::Rendering;
 use crate::host::cutoff::is_cut_off;
@@ -167,6 +167,7 @@ impl ManifestLoader<'_> {
         output: &str,
     ) -> Vec<InputFile> {
         let files = self.read_origins(revision, job);
+        let secrets = job.list_secret_inputs(revision.tree);
         let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
         let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
         let is_helm = job.renderer == Renderer::Helm;
@@ -186,12 +187,13 @@ impl ManifestLoader<'_> {
                 .empty_source(format!("{target}{name_suffix}#{object}"), &path)
                 .in_revision(revision.label())
                 .with_text(text);
-            source.is_confidential = job.has_secret_values;
+            source.is_confidential = !job.secret_files.is_empty();
             // Several units can substitute their own variables into one build.
             let has_variables = !is_helm && source.text().contains("${");
             let definition = if has_variables { job.definitions.first() } else { None };
-            manifests
-                .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
+            let manifest = self.add_generated_from(source.rendered(Arc::clone(&files)), definition);
+            self.record_secrets(manifest.file, &secrets, &object);
+            manifests.push(manifest);
         }
         self.mark_helm_features(revision, job, output, &manifests);
         if self.is_recorded(revision, job) {
@@ -202,6 +204,13 @@ impl ManifestLoader<'_> {
             );
         }
         manifests
+    }
+
+    /// Records which secrets have arrived in an object. A report cannot do without its `label`.
+    fn record_secrets(&mut self, file: FileId, secrets: &SecretInputs, label: &str) {
+        let mut arrived = secrets.find_in(self.sources.get(file).text());
+        arrived.retain(|value| !label.contains(value));
+        self.sources.add_known_secrets(file, arrived);
     }
 
     /// Returns the inputs of a job, if a mistake in one of them can explain its `error`.
@@ -274,7 +283,6 @@ impl ManifestLoader<'_> {
         let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
         let mut seen = HashSet::new();
         let has_secrets = job.may_hold_secrets(revision.tree);
-        let templates = job.list_templates();
         // A later file overrides an earlier one, and a deployer's values override the chart's.
         let mut groups = [job.definitions.as_slice(), &inputs];
         if job.renderer == Renderer::Helm {
@@ -288,17 +296,15 @@ impl ManifestLoader<'_> {
             let Ok(InputFile { file, .. }) = self.read(revision, path, false) else {
                 continue;
             };
-            let source = self.sources.get(file);
-            let is_template = templates.contains(path.as_str());
-            if (!source.is_confidential || source.is_chart_template && !is_template)
-                && (has_secrets
-                    || job.definitions.contains(path) && mentions_secrets(source.text()))
-                && (job.renderer == Renderer::Helm || !contains_gardener_objects(source.text()))
+            let text = self.sources.get(file).text();
+            if (has_secrets || job.definitions.contains(path) && mentions_secrets(text))
+                && (job.renderer == Renderer::Helm || !contains_gardener_objects(text))
             {
-                let mut source = source.clone();
-                source.is_confidential = true;
-                source.is_chart_template = is_template;
-                self.sources.reuse(file, source);
+                self.sources.mark_as_feeding_secrets(file);
+            }
+            if job.secret_files.contains(path) {
+                self.sources.mark_confidential(file);
+                self.sources.add_known_secrets(file, job.secret_values.to_vec());
             }
             files.push(file);
         }

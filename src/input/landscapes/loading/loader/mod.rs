@@ -293,7 +293,7 @@ impl<'a> ManifestLoader<'a> {
         let path = self.head.relative_path(Path::new(source.path()));
         self.cache.substituted_paths.extend(path);
         let mut substituted = source.with_text(variables.substitute(source.text()));
-        substituted.substituted_secrets.extend(variables.list_secret_values(source.text()));
+        substituted.known_secrets.extend(variables.list_secret_values(source.text()));
         self.add_modified(substituted)
     }
 

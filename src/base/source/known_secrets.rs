@@ -1,0 +1,84 @@
+//! Remembers what Secrets and secret variables have put into a text, where no key may show that it
+//! is secret.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+/// A shorter value would be found inside unrelated ones.
+pub(crate) const MIN_SEARCHED_LENGTH: usize = 4;
+/// A report's own words are shorter than this, or have only letters.
+const MIN_DISTINCTIVE_LENGTH: usize = 6;
+const MAX_WORD_LENGTH: usize = 15;
+
+/// The values are sorted by length, so that one that contains another comes first.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownSecrets(Option<Arc<[String]>>);
+
+impl KnownSecrets {
+    pub(crate) fn extend(&mut self, mut values: Vec<String>) {
+        values.extend_from_slice(self.values());
+        values.retain(|value| !value.is_empty());
+        values.sort_unstable_by(|left, right| right.len().cmp(&left.len()).then(left.cmp(right)));
+        values.dedup();
+        self.0 = (!values.is_empty()).then(|| values.into());
+    }
+
+    pub(crate) fn without(&self, is_public: impl Fn(&str) -> bool) -> Self {
+        let mut secrets = Self::default();
+        if !self.is_empty() {
+            secrets
+                .extend(self.values().iter().filter(|value| !is_public(value)).cloned().collect());
+        }
+        secrets
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_none()
+    }
+
+    /// Whether a value is one of the secrets, or contains one.
+    pub(crate) fn occur_in(&self, text: &str) -> bool {
+        self.values().iter().any(|value| value == text || find_value(value, text).next().is_some())
+    }
+
+    /// Returns the positions of the secrets in a part of the file.
+    pub(crate) fn find_ranges(&self, text: &str) -> Vec<Range<usize>> {
+        self.values().iter().flat_map(|value| find_value(value, text)).collect()
+    }
+
+    /// Replaces the secrets in a text that cpcap has written, except for those that could be one of
+    /// its own words or numbers.
+    pub(crate) fn replace_distinctive(&self, text: &str, replacement: &str) -> String {
+        let mut text = text.to_owned();
+        for value in self.values() {
+            if value.len() >= MIN_DISTINCTIVE_LENGTH
+                && !is_word(value)
+                && value.parse::<f64>().is_err()
+                && value.starts_with(char::is_alphanumeric)
+                && !value.contains(['"', '\\'])
+            {
+                text = text.replace(value, replacement);
+            }
+        }
+        text
+    }
+
+    pub(crate) fn values(&self) -> &[String] {
+        self.0.as_deref().unwrap_or_default()
+    }
+}
+
+fn is_word(value: &str) -> bool {
+    value.len() <= MAX_WORD_LENGTH && value.chars().all(char::is_alphabetic)
+}
+
+/// An ordinary word does not count as a part of a longer one.
+fn find_value<'t>(value: &'t str, text: &'t str) -> impl Iterator<Item = Range<usize>> + 't {
+    let searched = if value.len() >= MIN_SEARCHED_LENGTH { text } else { "" };
+    let ranges = searched.match_indices(value).map(|(start, _)| start..start + value.len());
+    ranges.filter(move |range| {
+        !is_word(value)
+            || !text[..range.start].ends_with(char::is_alphabetic)
+                && !text[range.end..].starts_with(char::is_alphabetic)
+    })
+}

@@ -1,0 +1,57 @@
+//! `--write-baseline`: records the findings, and keeps the entries that the run has not covered.
+
+use super::args::LintArgs;
+use super::baseline_coverage::BaselineCoverage;
+use crate::analysis::landscape::InputFile;
+use crate::analysis::messages::pluralize;
+use crate::analysis::probes::list_data_files;
+use crate::base::config::baseline::BaselineFile;
+use crate::host::{CliError, CliResult, Exit, Io, disk};
+use crate::input::baseline;
+use crate::input::runner::LoadedInputs;
+use crate::linter::lint::{Implications, LintOutcome};
+
+/// Records the findings in the baseline, unless some input was unreadable.
+pub(super) fn write_baseline(
+    args: &LintArgs,
+    landscapes: &[LoadedInputs<'_>],
+    (outcome, implications): (&LintOutcome, &Implications),
+    io: &mut Io<'_>,
+) -> CliResult {
+    let loaded = &landscapes[0];
+    let config = loaded.reader.config();
+    let path = baseline::configured_path(&args.settings, config, &io.cwd).ok_or_else(|| {
+        CliError::usage("--write-baseline requires --baseline FILE, or `baseline` in .cpcap.yaml")
+    })?;
+    if !loaded.failures.is_empty() {
+        return Ok(Exit::Failure);
+    }
+    let inputs: Vec<InputFile> = landscapes
+        .iter()
+        .flat_map(LoadedInputs::all)
+        .chain(list_data_files(&loaded.sources))
+        .collect();
+    let mut previous = baseline::read_previous(
+        &args.settings,
+        config,
+        &inputs,
+        args.input.max_file_size,
+        &loaded.sources,
+        &io.cwd,
+    );
+    let coverage = BaselineCoverage::new(args, landscapes, implications, &path, &io.cwd);
+    previous.accepted.retain(|entry, _| !coverage.covers(entry));
+    let (written, kept) = BaselineFile::extend(&previous, &outcome.findings);
+    let name = path.display().to_string();
+    baseline::save_baseline(&path, &written, &io.cwd).map_err(|error| {
+        CliError::operation(disk::describe_write_error(&name, &io.cwd.join(&path), &error))
+    })?;
+    if !args.display.quiet {
+        let mut line = format!("wrote {} to {name}", pluralize(outcome.findings.len(), "finding"));
+        if kept > 0 {
+            line += &format!(", and kept {kept} that this run did not check");
+        }
+        drop(writeln!(io.stderr, "{line}"));
+    }
+    Ok(Exit::Success)
+}
