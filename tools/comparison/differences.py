@@ -19,13 +19,20 @@ class Difference:
     detail: str = ""
 
 
+def explain_exit_code(result: Result, added_rules: Counter[str]) -> str:
+    """A run that cannot give a result says why in its last message."""
+    if result.exit_code == 2:
+        return result.stderr.strip().rpartition("\n")[2]
+    return ", ".join(added_rules) or (result.stderr or result.stdout).partition("\n")[0]
+
+
 def compare_results(old: Result, new: Result, situation: str) -> list[Difference]:
     differences: list[Difference] = []
     old_rules = Counter(finding.rule for finding in old.findings)
     new_rules = Counter(finding.rule for finding in new.findings)
     if old.exit_code != new.exit_code:
         summary = f"exit code {old.exit_code} became {new.exit_code}"
-        reason = ", ".join(new_rules - old_rules) or (new.stderr or new.stdout).partition("\n")[0]
+        reason = explain_exit_code(new, new_rules - old_rules)
         differences.append(Difference(old.exit_code == 0, summary, situation, reason))
     for rule in new_rules - old_rules:
         differences.append(Difference(False, f"{rule} is new", situation))

@@ -61,6 +61,7 @@ impl<'t> SplitLine<'t> {
                 b'}' | b']' if is_flow => drop(levels.pop()),
                 b',' if is_flow => levels.last_mut().into_iter().for_each(|level| level.key = None),
                 b' ' | b'\t' | b',' | b'}' | b']' => {}
+                b'\'' if starts_with_json(&bytes[position + 1..]) => {}
                 b'&' if starts_with_anchor(&bytes[position..]) => {
                     position += measure_anchor(&bytes[position..]);
                 }
@@ -130,6 +131,11 @@ pub(super) fn measure_column(line: &str) -> usize {
         column += 1;
     }
     column
+}
+
+/// Whether a quoted text is a JSON document, such as an inline patch, whose keys count too.
+fn starts_with_json(text: &[u8]) -> bool {
+    text.starts_with(b"{\"") || text.starts_with(b"[{\"")
 }
 
 /// Returns the length of the name after the indicator of an anchor.

@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use memchr::memmem;
 
+use super::forms::is_harmless;
 use super::spans::merge;
 use super::template_code::list_code;
 use super::unknown_values::{FileKind, find_unknown_values, subtract_ranges};
@@ -77,7 +78,8 @@ impl<'s> MaskedSource<'s> {
             let rest = text.get(span.start..line.end).unwrap_or_default();
             if span.is_empty() {
                 // This is how a finding points to the origin of a secret.
-                if self.kind == FileKind::Other && text[..span.start].ends_with(": ") {
+                let is_value = self.kind == FileKind::Other && text[..span.start].ends_with(": ");
+                if is_value && !is_harmless(rest) {
                     values.push(span.start..line.end);
                 }
                 continue;

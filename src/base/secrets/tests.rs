@@ -139,10 +139,11 @@ fn a_quoted_line_is_masked_as_in_the_whole_file() {
     for index in 0..text.lines().count() {
         let line = source.line_span(index).range();
         let mut masked = MaskedSource::new(&source, FileKind::Known, KnownSecrets::default());
-        let hidden = masked.find_hidden(line.clone(), &[]);
-        let length: usize = hidden.iter().map(ExactSizeIterator::len).sum();
-        let expected = &expected[line.clone()];
-        assert_eq!(length, expected.matches('*').count() - text[line].matches('*').count());
+        let mut bytes = text.as_bytes().to_vec();
+        for range in masked.find_hidden(line.clone(), &[]) {
+            bytes[range].fill(b'*');
+        }
+        assert_eq!(String::from_utf8_lossy(&bytes[line.clone()]), expected[line]);
     }
 }
 

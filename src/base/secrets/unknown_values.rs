@@ -1,5 +1,7 @@
 //! Finds the values in a line that there is no reason to show, unless a finding marks them.
 
+use std::cell::OnceCell;
+use std::collections::HashSet;
 use std::ops::Range;
 
 use super::forms::{find_generated_words, is_harmless};
@@ -56,7 +58,8 @@ pub(crate) fn find_unknown_values(
         return Vec::new();
     }
     let split = SplitLine::new(content);
-    let reader = LineReader { text, line: line.clone(), split: &split, kind };
+    let reader =
+        LineReader { text, line: line.clone(), split: &split, kind, anchors: OnceCell::new() };
     let hidden = split.values.iter().filter(|value| !reader.is_shown(value));
     let mut ranges: Vec<_> = hidden.map(|value| value.range.clone()).collect();
     let comment = &content[split.comment..];
@@ -94,13 +97,19 @@ struct LineReader<'t> {
     line: Range<usize>,
     split: &'t SplitLine<'t>,
     kind: FileKind,
+    /// The anchors up to this line.
+    anchors: OnceCell<HashSet<&'t str>>,
+}
+
+fn list_anchors(text: &str) -> HashSet<&str> {
+    text.split_whitespace().filter_map(|word| word.strip_prefix('&')).collect()
 }
 
 impl<'t> LineReader<'t> {
     fn is_shown(&self, value: &LineValue<'t>) -> bool {
         let content = self.text[self.line.clone()].get(value.range.clone()).unwrap_or_default();
         let is_header = matches!(value.keys[..], ["apiVersion" | "kind"]);
-        if is_header || is_harmless(content) {
+        if is_header || is_harmless(content) || self.is_alias(content) {
             return true;
         }
         if self.kind == FileKind::Confidential {
@@ -124,6 +133,13 @@ impl<'t> LineReader<'t> {
                 is_misplaced_field(keys)
             }
             && self.is_in_gardener_object()
+    }
+
+    /// A password may start with an asterisk too, but no anchor has its name.
+    fn is_alias(&self, content: &str) -> bool {
+        content.strip_prefix('*').is_some_and(|name| {
+            self.anchors.get_or_init(|| list_anchors(&self.text[..self.line.end])).contains(name)
+        })
     }
 
     fn is_in_gardener_object(&self) -> bool {

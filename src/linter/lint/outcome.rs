@@ -66,7 +66,7 @@ impl LintOutcome {
         self.readers.parser += other.readers.parser;
         self.summary.documents += other.summary.documents;
         self.summary.skipped += other.summary.skipped;
-        self.summary.unparsable += other.summary.unparsable;
+        self.summary.unreadable += other.summary.unreadable;
         self.summary.ignored += other.summary.ignored;
         self.summary.not_shown.warnings += other.summary.not_shown.warnings;
         self.summary.not_shown.notes += other.summary.not_shown.notes;
@@ -142,9 +142,9 @@ pub struct Summary {
     pub documents: usize,
     /// Documents skipped because of their kind.
     pub skipped: usize,
-    /// Documents that are not YAML, such as templates.
+    /// Documents that are not YAML, or whose whole `spec` is a placeholder.
     #[serde(skip)]
-    pub unparsable: usize,
+    pub unreadable: usize,
     /// The number of errors.
     pub errors: usize,
     /// The number of warnings.
@@ -170,7 +170,7 @@ impl Summary {
 
     /// Whether any document could be read as an object of a kind that is validated.
     pub(crate) fn has_objects(&self) -> bool {
-        self.skipped + self.unparsable < self.documents
+        self.skipped + self.unreadable < self.documents
     }
 }
 

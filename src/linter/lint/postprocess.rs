@@ -137,7 +137,7 @@ pub(super) fn build_outcome(
     let summary = Summary {
         documents: objects.len() + landscape.patches.len() + landscape.others.len() + unparsable,
         skipped: skipped.len(),
-        unparsable,
+        unreadable: unparsable + objects.iter().filter(|item| lacks_readable_spec(item)).count(),
         ignored,
         not_shown,
         ..Summary::default()
@@ -419,6 +419,10 @@ impl SuppressionAuditor<'_> {
 }
 
 /// Counts the documents that yield no object because they cannot be parsed.
+fn lacks_readable_spec(item: &DecodedObject<'_>) -> bool {
+    !item.unread.is_empty() && item.unread.covers(&"spec".into())
+}
+
 fn count_unparsable(files: &[&ParsedFile<'_>]) -> usize {
     let documents = files.iter().flat_map(|file| {
         file.documents.iter().filter(|document| !file.strangers.contains(&document.index))

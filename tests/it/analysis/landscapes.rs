@@ -132,7 +132,9 @@ impl Change {
                     assert!(!is_accepted && !message("Risky") && message("Rejected:"), "{output}");
                 }
                 _ => assert!(
-                    !is_accepted && !message("Rejected:") && message("Could not be checked"),
+                    !is_accepted
+                        && !message("Rejected:")
+                        && (message("Could not be checked") || message("could not be read")),
                     "{output}"
                 ),
             }
@@ -608,7 +610,7 @@ fn kustomize_patches_are_not_compared_as_objects() {
             let (verdict, code, report) = Change::new(old, &new).verdict(&[], &[]);
             assert_eq!(
                 (verdict.as_str(), code),
-                if label == "the list changes" { ("accepted", 0) } else { ("notKnown", 2) },
+                ("notKnown", 2),
                 "{directory}: {label}: {report:#}"
             );
             assert!(

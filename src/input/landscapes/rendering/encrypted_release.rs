@@ -67,22 +67,31 @@ impl EncryptedRelease<'_> {
         // An encrypted switch can decide which constraints apply.
         let is_rejected = |stand_ins: &StandIns<'_>| {
             let output = self.run_validated(stand_ins);
-            output.is_err_and(|error| self.names_clear_value(&error))
+            output.is_err_and(|error| self.keep_clear_violations(error).is_some())
         };
-        if self.names_clear_value(&error) && trials.get(1).is_none_or(is_rejected) {
-            return Err(error);
+        match self.keep_clear_violations(error) {
+            Some(error) if trials.get(1).is_none_or(is_rejected) => Err(error),
+            _ => Ok(None),
         }
-        Ok(None)
     }
 
-    /// Whether one of the violations that Helm lists cannot be due to a stand-in.
-    fn names_clear_value(&self, error: &RenderError) -> bool {
-        let RenderError::Renderer(_, ProcessError::Failed(message)) = error else { return false };
-        let Some((_, violations)) = message.split_once("schema(s)") else { return false };
-        violations.split("- ").skip(1).any(|violation| {
+    /// Reduces Helm's error to the violations that cannot be due to a stand-in, if it has any.
+    fn keep_clear_violations(&self, error: RenderError) -> Option<RenderError> {
+        let RenderError::Renderer(renderer, ProcessError::Failed(message)) = error else {
+            return None;
+        };
+        let mut parts = message.split("- ");
+        let heading = parts.next().filter(|heading| heading.contains("schema(s)"))?;
+        let is_clear = |violation: &&str| {
             violation.to_lowercase().contains("additional propert")
                 || read_violated_key(violation).is_some_and(|key| !self.values.keys.contains(key))
-        })
+        };
+        let mut violations: Vec<&str> = parts.filter(is_clear).map(str::trim_end).collect();
+        // Helm lists them in a random order.
+        violations.sort_unstable();
+        let message = format!("{heading}- {}", violations.join(" - "));
+        (!violations.is_empty())
+            .then_some(RenderError::Renderer(renderer, ProcessError::Failed(message)))
     }
 
     fn run_unvalidated(&self, stand_ins: &StandIns<'_>) -> Result<String, RenderError> {

@@ -230,7 +230,8 @@ fn advises_against_boolean_capabilities() {
     ];
     assert_eq!(advice(&given), "[]");
     assert_eq!(advice(&[]), "[]");
-    assert_ne!(advice(&["--capability", "storage=NVMe,SCSI"]), "[]", "it has no effect");
+    let given = ["--capability=storage=NVMe,SCSI", "--set-image=storage=NVMe,SCSI:*"];
+    assert!(advice(&given).contains("so it has no effect"));
 }
 
 /// Fields that the API server or a webhook defaults, for each provider.

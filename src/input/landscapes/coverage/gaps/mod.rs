@@ -102,10 +102,13 @@ fn find_unlisted_manifests(
         let is_changed = loader.is_changed(path);
         if is_changed || may_use_profiles(&tree.read_lossy(path)) {
             let problem = "contains Gardener objects, but belongs to no landscape";
-            let help = suggest_patching(loader, inventory, path)
-                .or_else(|| suggest_listing(loader, inventory, path));
+            // A patch is no complete object, so it cannot be validated by itself.
+            let (code, help) = match suggest_patching(loader, inventory, path) {
+                Some(help) => (UNRENDERED, Some(help)),
+                None => (UNLISTED_MANIFEST, suggest_listing(loader, inventory, path)),
+            };
             let help = help.as_deref().unwrap_or("add it to the sources of a landscape");
-            loader.add_gap_with_code(path, UNLISTED_MANIFEST, problem, help, is_changed);
+            loader.add_gap_with_code(path, code, problem, help, is_changed);
         }
     }
 }
