@@ -116,7 +116,7 @@ runs:
         fi
         # The checkout is untrusted, and could select a toolchain or configure Cargo.
         cd "$RUNNER_TEMP" || exit
-        cargo install --locked --profile quick --root "$RUNNER_TEMP/cpcap" "${origin[@]}"
+        cargo install --locked --root "$RUNNER_TEMP/cpcap" "${origin[@]}"
     # A separate step, because the automatic save is skipped when the check fails.
     - name: Save the build
       if: ${{ steps.download.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true' }}
@@ -231,7 +231,7 @@ runs:
           fi
         else
           # `check` always renders, so the default branch is read as its pull requests were.
-          if ! grep -qxF -- --render <<< "$EXTRA_ARGS" && "$cpcap" lint --render --help > /dev/null 2>&1; then
+          if ! grep -qxF -- --render <<< "$EXTRA_ARGS"; then
             args+=(--render)
           fi
           args+=(--)

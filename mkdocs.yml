@@ -14,19 +14,8 @@ validation:
 exclude_docs: |
   /man/
   /images/pages.txt
-# Besides the rule pages, these are the pages that forward a path which a release prints.
 not_in_nav: |
   /rules/
-  /commands/
-  /guide/
-  /cluster-access.md
-  /codes.md
-  /deployment.md
-  /fixes.md
-  /gardener-releases.md
-  /machine-catalogs.md
-  /risks.md
-  /templates.md
 
 theme:
   name: material

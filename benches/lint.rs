@@ -2,15 +2,15 @@
 //! printing a large profile, and one for each goal in `docs/reference/performance.md`.
 #![allow(clippy::unwrap_used)]
 
-use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::base::config::Settings;
-use cpcap::base::model::time::Time;
-use cpcap::base::source::{Source, Sources};
-use cpcap::base::yaml;
-use cpcap::check::lint::{lint, lint_parsed};
-use cpcap::ops::diff::{Revisions, diff};
-use cpcap::output::findings;
-use cpcap::output::findings::{FindingDisplayOptions, FindingFormat};
+use cpcap::diff::{Revisions, diff};
+use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::internal::base::config::Settings;
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::base::yaml;
+use cpcap::internal::linter::lint::{lint, lint_parsed};
+use cpcap::internal::output::findings;
+use cpcap::internal::output::findings::{FindingDisplayOptions, FindingFormat};
 
 fn main() {
     divan::main();
@@ -223,9 +223,7 @@ fn tree_to_findings(bencher: divan::Bencher<'_, '_>) {
     let files = parse_files(&sources, &input);
     let files: Vec<_> = files.iter().collect();
     let settings = Settings::at(Time::from_unix(1_795_000_000));
-    bencher.bench(|| {
-        lint_parsed(&sources, [&files, &[], &[]], &settings, &mut |_, _| {}).findings.len()
-    });
+    bencher.bench(|| lint_parsed(&sources, [&files, &[], &[]], &settings).findings.len());
 }
 
 #[divan::bench]

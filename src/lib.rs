@@ -34,45 +34,32 @@
 //! `cpcap check` reads git and runs renderers, so it is not part of the library; it builds on
 //! [`diff::diff`].
 //!
-//! [`ManifestSet`], these functions and the types in their signatures are the stable API. Modules hidden from this
-//! documentation exist for the binary and the tests. `docs/development/architecture.md` describes
-//! the layers.
+//! [`ManifestSet`], these functions and the types in their signatures are the whole API.
+//! `docs/development/architecture.md` describes the layers behind it.
 
 #![warn(unreachable_pub)]
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
-pub mod analysis;
+mod analysis;
 #[doc(hidden)]
 mod apply;
-pub mod base;
+mod base;
 #[doc(hidden)]
-pub mod cli;
+mod cli;
 mod compare;
 mod edit;
-pub mod gardener;
+mod gardener;
 mod host;
 mod input;
+#[doc(hidden)]
+pub mod internal;
 mod library;
 mod linter;
 #[doc(hidden)]
-pub mod lsp;
-pub mod ops;
+mod lsp;
+mod ops;
 #[doc(hidden)]
-pub mod output;
+mod output;
 
-mod compat;
-
-pub use analysis::{resolution, uses};
-pub use base::{config, finding, model, source};
-pub use compat::*;
-pub use gardener::{effective, maintenance, matching};
+pub use library::modules::*;
 pub use library::{ImageError, ImageQuery, ManifestSet, SelectedImage};
-pub use linter::lint;
-pub use ops::lint::fix;
-pub use ops::{diff, maintain, resolve, retire};
-
-/// The URL of a rule's documentation, if `CPCAP_DOCS_URL` was set at compile time.
-#[must_use]
-pub fn docs_url(rule: &str) -> Option<String> {
-    option_env!("CPCAP_DOCS_URL").map(|base| format!("{}/{rule}", base.trim_end_matches('/')))
-}

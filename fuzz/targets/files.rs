@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::analysis::impact::{Impact, ImpactKind};
-use cpcap::analysis::landscape::{InputFile, parse_files};
-use cpcap::base::config::baseline::{Baseline, accept, read as read_baseline};
-use cpcap::base::config::file;
-use cpcap::base::config::file::ValueParsers;
-use cpcap::base::config::{ProviderRules, Settings};
-use cpcap::base::finding::{ErrorType, Finding, Severity};
-use cpcap::base::source::{FileId, Source, Sources, Span};
-use cpcap::base::yaml;
-use cpcap::check::fix::{FixJob, fix};
-use cpcap::check::lint::{LintOutcome, lint_with_context};
-use cpcap::lsp::{PositionConverter, PositionEncoding, apply_changes};
-use cpcap::ops::diff::{ChangeState, Revisions};
-use cpcap::output::findings::{FindingDisplayOptions, FindingFormat};
+use cpcap::diff::{ChangeState, Revisions};
+use cpcap::internal::analysis::landscape::{InputFile, parse_files};
+use cpcap::internal::base::config::baseline::{Baseline, accept, read as read_baseline};
+use cpcap::internal::base::config::file;
+use cpcap::internal::base::config::file::ValueParsers;
+use cpcap::internal::base::config::{ProviderRules, Settings};
+use cpcap::internal::base::finding::{ErrorType, Finding, Severity};
+use cpcap::internal::base::source::{FileId, Source, Sources, Span};
+use cpcap::internal::base::yaml;
+use cpcap::internal::compare::impact::{Impact, ImpactKind};
+use cpcap::internal::linter::lint::{LintOutcome, lint_with_context};
+use cpcap::internal::lsp::{PositionConverter, PositionEncoding, apply_changes};
+use cpcap::internal::ops::lint::fix::{FixJob, fix};
+use cpcap::internal::output::findings::{FindingDisplayOptions, FindingFormat};
 use lsp_types::TextDocumentContentChangeEvent;
 use serde_json::Value;
 
@@ -34,7 +34,7 @@ const FORMATS: [FindingFormat; 6] = [
 fn print(format: FindingFormat, outcome: &LintOutcome, sources: &Sources) -> Vec<u8> {
     let mut out = Vec::new();
     // Writing into memory does not fail.
-    let _ = cpcap::output::findings::write(
+    let _ = cpcap::internal::output::findings::write(
         format,
         outcome,
         sources,
@@ -216,7 +216,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
     };
     let mut whole = baseline(&written)?;
     let mut left = found.clone();
-    let accepted = whole.apply(&mut left);
+    let accepted = whole.remove_accepted(&mut left);
     ensure!(
         accepted == found.len() && left.is_empty() && whole.accepted.is_empty(),
         "{accepted} of {} accepted, {} left, {:?} not found: {text:?}",
@@ -233,7 +233,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         let written =
             serde_json::to_string(&accept(&rest, &names)).map_err(|error| error.to_string())?;
         let mut left = found.clone();
-        let accepted = baseline(&written)?.apply(&mut left);
+        let accepted = baseline(&written)?.remove_accepted(&mut left);
         ensure!(
             accepted == rest.len()
                 && left.len() == 1
@@ -270,7 +270,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
         },
     };
     let documents = yaml::read(&text);
-    let (config, problems) = file::read(&documents, &text, parsers);
+    let (config, problems) = file::read_configuration(&documents, &text, parsers);
     for problem in &problems {
         ensure!(
             text.get(problem.span.range()).is_some() && !problem.message.is_empty(),
@@ -301,10 +301,10 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
         return Ok(());
     }
     let sent = document.tree.to_json(root).to_string();
-    let (other, others) = file::read(&yaml::read(&sent), &sent, parsers);
+    let (other, others) = file::read_configuration(&yaml::read(&sent), &sent, parsers);
     // Ignore spans, and sort maps as in JSON.
-    let output = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
-        let texts = |all: &[cpcap::base::model::cursor::Spanned<String>]| {
+    let output = |config: &file::Configuration, problems: &[file::ConfigProblem]| {
+        let texts = |all: &[cpcap::internal::base::model::cursor::Spanned<String>]| {
             all.iter().map(|text| text.value.clone()).collect::<Vec<_>>()
         };
         let mut severity: Vec<_> =
@@ -320,7 +320,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
             "{:?} {:?} {:?} {severity:?} {gates:?} {lists:?} {:?} {} {faults:?}",
             config.deny.as_ref().map(|one| one.value),
             config.level.as_ref().map(|one| one.value),
-            config.gardener_minor.as_ref().map(|one| one.value),
+            config.gardener_release.map(|release| release.minor()),
             config.baseline.as_ref().map(|one| &one.value),
             config.overrides.len(),
         )
@@ -392,7 +392,7 @@ fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
         are_files: true,
         asked: None,
     };
-    cpcap::ops::diff::diff(revisions, &settings(), |diff| {
+    cpcap::diff::diff(revisions, &settings(), |diff| {
         // The API server uses the first of several entries with the same name, and rejects such
         // profiles.
         let is_repeated = |finding: &Finding| finding.error_type == Some(ErrorType::Duplicate);
@@ -552,7 +552,7 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
     }
     let settings = settings();
     let step = text.len() / 8 + 1;
-    cpcap::lsp::analyze_document(
+    cpcap::internal::lsp::analyze_document(
         &sources,
         [&[one], &[]],
         one.file,
@@ -562,12 +562,16 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
             for at in (0..=text.len()).step_by(step) {
                 let at = Span::at(at).start;
                 let _ = (
-                    cpcap::lsp::hover(view, at),
-                    cpcap::lsp::completions(view, at, false),
-                    cpcap::lsp::renamable(view, at),
+                    cpcap::internal::lsp::hover(view, at),
+                    cpcap::internal::lsp::completions(view, at, false),
+                    cpcap::internal::lsp::renamable(view, at),
                 );
             }
-            let _ = (cpcap::lsp::symbols(view), cpcap::lsp::folds(view), cpcap::lsp::lenses(view));
+            let _ = (
+                cpcap::internal::lsp::symbols(view),
+                cpcap::internal::lsp::folds(view),
+                cpcap::internal::lsp::lenses(view),
+            );
         },
     );
     Ok(())

@@ -21,11 +21,11 @@ pub mod tape;
 pub mod trees;
 pub mod values;
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::{Gates, Settings};
-use cpcap::base::model::time::Time;
-use cpcap::base::source::{Source, Sources};
-use cpcap::base::yaml;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::{Gates, Settings};
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::base::yaml;
 use serde_json::Value;
 use tape::Tape;
 

@@ -1,18 +1,22 @@
 //! Fuzz targets for NamespacedCloudProfile merging and Shoot maintenance.
 
-use cpcap::analysis::landscape::{DecodedObject, Landscape, parse_files};
-use cpcap::analysis::resolution::parents::{DefaultedChild, ParentProfile, as_namespaced};
-use cpcap::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::base::model::cursor::Cursor;
-use cpcap::base::model::shoot::Shoot;
-use cpcap::base::model::time::Time;
-use cpcap::base::model::version::Version;
-use cpcap::base::source::Sources;
-use cpcap::base::yaml;
-use cpcap::gardener::effective;
-use cpcap::gardener::maintenance::{Cluster, Maintenance, Outcome, UpdateMethod, just_after};
-use cpcap::gardener::matching::Matcher;
-use cpcap::gardener::merge;
+use cpcap::internal::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap::internal::analysis::resolution::parents::{
+    DefaultedChild, ParentProfile, as_namespaced,
+};
+use cpcap::internal::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap::internal::base::model::cursor::Cursor;
+use cpcap::internal::base::model::shoot::Shoot;
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::model::version::Version;
+use cpcap::internal::base::source::Sources;
+use cpcap::internal::base::yaml;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::maintenance::{
+    Cluster, Maintenance, Outcome, SimulatedWindow, UpdateMethod, just_after,
+};
+use cpcap::internal::gardener::matching::Matcher;
+use cpcap::internal::gardener::merge;
 use serde_json::{Value, json};
 
 use super::tape::Tape;
@@ -183,7 +187,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
         );
     }
 
-    let windows = maintenance.settle(&cluster, now);
+    let windows = settle(&maintenance, &cluster, now);
     let Some((last, before)) = windows.split_last() else {
         return Err(format!("no window: {}", context()));
     };
@@ -238,4 +242,24 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
         );
     }
     Ok(())
+}
+
+/// Simulates consecutive windows at one time, up to the first that updates nothing.
+pub fn settle<'t>(
+    maintenance: &Maintenance<'_, '_, 't>,
+    cluster: &Cluster<'t>,
+    at: Time,
+) -> Vec<SimulatedWindow<'t>> {
+    let mut windows = Vec::new();
+    let mut cluster = cluster.clone();
+    for _ in 0..=maintenance.max_update_windows(&cluster) {
+        let plan = maintenance.plan(&cluster, at);
+        let (after, moves) = (cluster.after(&plan), plan.moves());
+        windows.push(SimulatedWindow { date: None, at, cluster, plan });
+        if !moves {
+            break;
+        }
+        cluster = after;
+    }
+    windows
 }

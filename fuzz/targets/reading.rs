@@ -1,11 +1,11 @@
 //! Fuzz targets for YAML parsing and object decoding.
 
-use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::base::model::canonical;
-use cpcap::base::model::canonical::SerializationPurpose;
-use cpcap::base::model::schema;
-use cpcap::base::source::Sources;
-use cpcap::base::yaml;
+use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::internal::base::model::canonical;
+use cpcap::internal::base::model::canonical::SerializationPurpose;
+use cpcap::internal::base::model::schema;
+use cpcap::internal::base::source::Sources;
+use cpcap::internal::base::yaml;
 use serde_json::{Map, Value};
 
 use super::{input, landscape, text, trees};
@@ -98,7 +98,7 @@ struct ObjectSummary {
 fn decode_objects(sources: &Sources, input: InputFile) -> Vec<ObjectSummary> {
     let files = parse_files(sources, &[input]);
     let landscape = Landscape::new(&files);
-    let entry = |item: &cpcap::analysis::landscape::DecodedObject<'_>| {
+    let entry = |item: &cpcap::internal::analysis::landscape::DecodedObject<'_>| {
         let kind = item.object.kind.as_str();
         let mut rejected: Vec<String> = item
             .shape

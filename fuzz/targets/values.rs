@@ -2,13 +2,13 @@
 
 use std::cmp::Ordering;
 
-use cpcap::base::model::constraint::{Constraint, Operator};
-use cpcap::base::model::duration::Duration;
-use cpcap::base::model::natural::compare_naturally;
-use cpcap::base::model::normalised::{cmp_normalised, normalised};
-use cpcap::base::model::quantity::Quantity;
-use cpcap::base::model::time::Time;
-use cpcap::base::model::version::Version;
+use cpcap::internal::base::model::constraint::{Constraint, Operator};
+use cpcap::internal::base::model::duration::Duration;
+use cpcap::internal::base::model::natural::compare_naturally;
+use cpcap::internal::base::model::normalised::{cmp_normalised, normalised};
+use cpcap::internal::base::model::quantity::Quantity;
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::model::version::Version;
 
 /// Tokens for versions and constraints.
 const VERSION_TOKENS: [&str; 32] = [

@@ -3,26 +3,23 @@
 pub(crate) mod embedded;
 pub(crate) mod forecast;
 pub(crate) mod garden;
-pub mod landscape;
+pub(crate) mod landscape;
 pub(crate) mod machine_catalog;
 pub(crate) mod manifest_gaps;
 pub(crate) mod merged;
-#[doc(hidden)]
-pub mod messages;
+pub(crate) mod messages;
 pub(crate) mod namesakes;
 pub(crate) mod neighbors;
 pub(crate) mod probes;
 pub(crate) mod profile_errors;
 pub(crate) mod projects;
-pub mod resolution;
+pub(crate) mod resolution;
 pub(crate) mod reused_bindings;
 mod snapshot;
 pub(crate) mod source_map;
 pub(crate) mod template_outline;
 mod uncertainty;
-pub mod uses;
+pub(crate) mod uses;
 
-pub use snapshot::{Manifests, Snapshot};
-pub use uncertainty::Uncertainty;
-
-pub use crate::compat::impact;
+pub(crate) use snapshot::{Manifests, Snapshot};
+pub(crate) use uncertainty::Uncertainty;

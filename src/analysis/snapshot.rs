@@ -22,7 +22,7 @@ use crate::base::source::Sources;
 
 /// The decoded objects of one revision. Owns the data that a [`Snapshot`] borrows.
 #[derive(Debug, Default)]
-pub struct Manifests<'t> {
+pub(crate) struct Manifests<'t> {
     /// The objects that the command operates on.
     pub input: Landscape<'t>,
     /// Additional objects that may reference the input or be referenced by it (`--with`).
@@ -33,13 +33,13 @@ pub struct Manifests<'t> {
 impl<'t> Manifests<'t> {
     /// Decodes the objects in parsed files.
     #[must_use]
-    pub fn new(input: &'t [ParsedFile<'t>], context: &'t [ParsedFile<'t>]) -> Self {
+    pub(crate) fn new(input: &'t [ParsedFile<'t>], context: &'t [ParsedFile<'t>]) -> Self {
         Self::with_preview(input, context, Preview::default())
     }
 
     /// Decodes the objects in parsed files, including the fields of enabled preview features.
     #[must_use]
-    pub fn with_preview(
+    pub(crate) fn with_preview(
         input: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         context: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         preview: Preview,
@@ -60,7 +60,11 @@ impl<'t> Manifests<'t> {
 
     /// Indexes the objects for reference lookups.
     #[must_use]
-    pub fn snapshot<'a>(&'a self, sources: &'a Sources, rules: &ProviderRules) -> Snapshot<'a> {
+    pub(crate) fn snapshot<'a>(
+        &'a self,
+        sources: &'a Sources,
+        rules: &ProviderRules,
+    ) -> Snapshot<'a> {
         Snapshot {
             preview: self.preview,
             ..Snapshot::new(&self.input, &self.context, sources, rules)
@@ -71,7 +75,7 @@ impl<'t> Manifests<'t> {
 /// Resolves references among the objects of one revision. Parents and merged profiles are computed
 /// once, on first use.
 #[derive(Debug)]
-pub struct Snapshot<'a> {
+pub(crate) struct Snapshot<'a> {
     /// The objects that the command operates on.
     pub input: &'a Landscape<'a>,
     /// Additional objects that may reference the input or be referenced by it.
@@ -84,7 +88,6 @@ pub struct Snapshot<'a> {
     index: ProfileIndex<'a>,
     parents: OnceLock<ParentIndex<'a>>,
     ties: OnceLock<ProfileAmbiguities<'a>>,
-    shoot_profiles: OnceLock<ShootProfiles<'a>>,
     /// Effective profiles, by the ID of their object.
     effective: HashMap<ObjectId<'a>, OnceLock<Option<SharedProfile<'a>>>>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
@@ -96,7 +99,7 @@ pub struct Snapshot<'a> {
 impl<'a> Snapshot<'a> {
     /// Indexes objects that are already decoded. Two revisions can share one `context`.
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         input: &'a Landscape<'a>,
         context: &'a Landscape<'a>,
         sources: &'a Sources,
@@ -115,7 +118,6 @@ impl<'a> Snapshot<'a> {
             objects,
             parents: OnceLock::new(),
             ties: OnceLock::new(),
-            shoot_profiles: OnceLock::new(),
             effective: profiles.map(|profile| (profile.object_id(), OnceLock::new())).collect(),
             partly_readable: OnceLock::new(),
             text: TextPool::default(),
@@ -129,7 +131,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// All objects: the input, then the context.
-    pub fn objects(&self) -> &[&'a DecodedObject<'a>] {
+    pub(crate) fn objects(&self) -> &[&'a DecodedObject<'a>] {
         &self.objects
     }
 
@@ -141,34 +143,21 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The profiles by name. Lookups return positions in [`Self::objects`].
-    pub fn index(&self) -> &ProfileIndex<'a> {
+    pub(crate) fn index(&self) -> &ProfileIndex<'a> {
         &self.index
     }
 
     /// The CloudProfiles that are the parent of a NamespacedCloudProfile.
-    pub fn parents(&self) -> &ParentIndex<'a> {
+    pub(crate) fn parents(&self) -> &ParentIndex<'a> {
         self.parents.get_or_init(|| ParentIndex::new(self.input, self.context, &self.rules))
     }
 
     /// The references that match several different profiles.
-    pub fn ties(&self) -> &ProfileAmbiguities<'a> {
+    pub(crate) fn ties(&self) -> &ProfileAmbiguities<'a> {
         self.ties.get_or_init(|| ProfileAmbiguities::from_index(&self.objects, &self.index))
     }
 
-    /// The effective profiles of the Shoots in the input.
-    pub fn referred(&self) -> &ShootProfiles<'a> {
-        self.shoot_profiles.get_or_init(|| self.referred_including(&[]))
-    }
-
-    /// The effective profiles of the Shoots in the input and of the `stored` Shoots they replace.
-    pub fn referred_including(&self, stored: &'a [DecodedObject<'a>]) -> ShootProfiles<'a> {
-        let mut shoots = self.input.all();
-        shoots.extend(stored);
-        let effective = |profile: &'a DecodedObject<'a>| self.effective(profile).cloned();
-        ShootProfiles::build(self.objects.clone(), self.index.clone(), &shoots, effective)
-    }
-
-    /// Like [`Self::referred`] for `shoots`, but leaves out the profiles that need a merge.
+    /// The effective profiles of `shoots`, except for those that need a merge.
     pub(crate) fn resolve_without_merging(
         &self,
         shoots: &[&'a DecodedObject<'a>],
@@ -187,7 +176,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The nearest profiles that match an object's reference. Several can be equally near.
-    pub fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
+    pub(crate) fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
         self.index
             .all_nearest(object)
             .into_iter()
@@ -211,7 +200,7 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if the profile or its parent is missing or ambiguous.
-    pub fn profile_for(
+    pub(crate) fn profile_for(
         &self,
         object: &'a DecodedObject<'a>,
     ) -> Result<&EffectiveProfile<'a>, Uncertainty<'_>> {
@@ -264,7 +253,7 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if the parent is missing or ambiguous.
-    pub fn parent_of(
+    pub(crate) fn parent_of(
         &self,
         child: &'a DecodedObject<'a>,
     ) -> Result<&ParentProfile<'a>, Uncertainty<'_>> {
@@ -279,7 +268,10 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if several equally near profiles match and their specs differ.
-    pub fn require_unambiguous(&self, object: &DecodedObject<'_>) -> Result<(), Uncertainty<'_>> {
+    pub(crate) fn require_unambiguous(
+        &self,
+        object: &DecodedObject<'_>,
+    ) -> Result<(), Uncertainty<'_>> {
         match self.ties().for_user(object) {
             Some(tie) => Err(Uncertainty::AmbiguousProfile(tie)),
             None => Ok(()),
@@ -287,12 +279,12 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Whether the revision has any Shoot from the landscape of `profile`.
-    pub fn has_shoots(&self, profile: &DecodedObject<'_>) -> bool {
+    pub(crate) fn has_shoots(&self, profile: &DecodedObject<'_>) -> bool {
         has_shoots(profile, &self.objects, &self.index, self.sources)
     }
 
     /// The problems that leave it unclear which objects the input and the context contain.
-    pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
+    pub(crate) fn input_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = self.input.input_problems();
         problems.append(&mut self.context.input_problems());
         problems

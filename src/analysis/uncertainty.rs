@@ -10,7 +10,7 @@ use crate::base::source::Place;
 /// Why an answer is unknown or may be incomplete.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub enum Uncertainty<'a> {
+pub(crate) enum Uncertainty<'a> {
     /// A document cannot be parsed, so it may contain any object.
     UnreadableDocument(Place),
     /// Two manifests have no `---` between them, so kubectl reads only one.
@@ -39,7 +39,7 @@ pub enum Uncertainty<'a> {
 impl Uncertainty<'_> {
     /// Whether whole objects may be missing from the analysis.
     #[must_use]
-    pub fn hides_objects(&self) -> bool {
+    pub(crate) fn hides_objects(&self) -> bool {
         matches!(
             self,
             Self::UnreadableDocument(_) | Self::MissingSeparator { .. } | Self::UnknownKind(_)
@@ -48,7 +48,7 @@ impl Uncertainty<'_> {
 
     /// The location of the problem, or of the first object involved.
     #[must_use]
-    pub fn place(&self) -> Option<Place> {
+    pub(crate) fn place(&self) -> Option<Place> {
         match self {
             Self::UnreadableDocument(place)
             | Self::MissingSeparator { place, .. }
@@ -77,7 +77,7 @@ impl<'a> From<UnresolvedShoot<'a>> for Uncertainty<'a> {
 impl Landscape<'_> {
     /// The problems that leave it unclear which objects the files contain.
     #[must_use]
-    pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
+    pub(crate) fn input_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = Vec::new();
         for file in self.files() {
             problems.append(&mut file.syntax_problems());
@@ -101,7 +101,7 @@ impl Landscape<'_> {
 impl ParsedFile<'_> {
     /// The unparsable documents and missing separators in this file.
     #[must_use]
-    pub fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {
+    pub(crate) fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = Vec::new();
         let place = |span| Place { file: self.file, span };
         for document in &self.documents {

@@ -9,19 +9,19 @@ use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::apply::object::MergedRequest;
 use crate::base::config::{Operation, Settings};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::linter::lint;
 pub use crate::linter::lint::decisions::is_rejection;
 use crate::linter::rules::provider::uncertain_rejection;
 use crate::linter::rules::{self, RuleRole};
 
-pub(super) fn find_rejection(findings: &[Reported]) -> Option<&Reported> {
+pub(super) fn find_rejection(findings: &[Finding]) -> Option<&Finding> {
     findings.iter().find(|finding| is_rejection(finding))
 }
 
 /// Whether a finding describes the change, or says what could not be checked.
-fn describes_change(finding: &Reported, operation: Operation) -> bool {
+fn describes_change(finding: &Finding, operation: Operation) -> bool {
     match rules::role(finding.rule) {
         Some(RuleRole::Dropped) => operation == Operation::Create,
         Some(RuleRole::Change | RuleRole::Withdrawal | RuleRole::Unchecked) => true,
@@ -36,7 +36,7 @@ pub(super) fn admit_requests(
     projects: &ProjectNames<'_>,
     sources: &Sources,
     settings: &Settings,
-) -> Vec<Vec<Reported>> {
+) -> Vec<Vec<Finding>> {
     let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
     let previous = requests.iter().filter_map(|request| request.previous.as_ref());
     let stored = Landscape::from_objects(previous.map(|content| content.item()));

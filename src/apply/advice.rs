@@ -11,9 +11,8 @@ use crate::apply::slots::Slot;
 use crate::apply::steps::retain_edited;
 use crate::apply::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Label;
+use crate::base::finding::{Finding, Label};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::linter::base_findings::{ManifestState, find_in_base};
 use crate::linter::rules::change::{apply_order, circular_dependency, removed_in_use};
 
@@ -32,7 +31,7 @@ fn retry_rejected<'r, 'a>(
     rejected.into_iter().zip(responses).collect()
 }
 
-fn set_help(findings: &mut [Reported], help: &str) {
+fn set_help(findings: &mut [Finding], help: &str) {
     for finding in findings.iter_mut().filter(|finding| is_rejection(finding)) {
         finding.help = Some(help.to_owned());
     }
@@ -123,7 +122,7 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [SimulatedObject<'a>], b
 /// Points the rejection of a removal to the entry in the old manifest instead of the export, which
 /// identifies it with the edit.
 pub(super) fn point_to_old_manifests<'a>(results: &mut [SimulatedObject<'a>], store: &Store<'a>) {
-    let is_removal = |finding: &Reported| finding.rule == removed_in_use::RULE.name;
+    let is_removal = |finding: &Finding| finding.rule == removed_in_use::RULE.name;
     for result in results {
         let id = result.request.id;
         let Some(old) = store.get(id).and_then(|stored| stored.last_applied) else {
@@ -192,7 +191,7 @@ pub(super) fn report_order<'a>(
     results: &[SimulatedObject<'a>],
     before: &Store<'a>,
     edited: &HashSet<usize>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let stored: Vec<_> =
         results.iter().filter(|result| result.status == ApplyStatus::Stored).collect();

@@ -9,8 +9,8 @@ use crate::apply::admission::is_rejection;
 use crate::apply::object::ApplyRequest;
 use crate::apply::passes::SimulatedObject;
 use crate::apply::store::{ApplyStatus, Store};
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::gardener::apply::{
     Populator, ShootVersions, StoredDependency, VersionField, assume_stored_values, field_at,
@@ -25,7 +25,7 @@ use crate::linter::rules::change::{
 pub(super) fn assume_stored_shoots<'a>(
     store: &mut Store<'a>,
     requests: &[ApplyRequest<'a>],
-) -> HashMap<usize, Vec<Reported>> {
+) -> HashMap<usize, Vec<Finding>> {
     let mut findings = HashMap::new();
     for request in requests.iter().filter(|request| request.kind() == ObjectKind::Shoot) {
         if store.export(request.id).is_some() {
@@ -94,11 +94,11 @@ pub(super) fn assume_stored_shoots<'a>(
 /// Adds the findings of [`assume_stored_shoots`] to the results.
 pub(super) fn add_findings(
     results: &mut [SimulatedObject<'_>],
-    mut findings: HashMap<usize, Vec<Reported>>,
+    mut findings: HashMap<usize, Vec<Finding>>,
 ) {
     for result in results {
         let new_findings = findings.remove(&result.request.id).unwrap_or_default();
-        if new_findings.iter().any(|finding| is_rejection(finding)) {
+        if new_findings.iter().any(is_rejection) {
             result.status = ApplyStatus::Rejected;
         }
         result.findings.extend(new_findings);
@@ -110,7 +110,7 @@ pub(super) struct AppliedRevision<'a> {
     pub results: Vec<SimulatedObject<'a>>,
     pub store: Store<'a>,
     /// Removed versions that a Shoot without a version in its manifest is assumed to run.
-    pub possible_users: Vec<Reported>,
+    pub possible_users: Vec<Finding>,
 }
 
 /// Applies `requests` to a copy of `before`. A profile whose rejection rests on assumed versions is

@@ -10,8 +10,8 @@ use crate::apply::kept::KeptFields;
 use crate::apply::passes::SimulatedObject;
 use crate::apply::store::{ApplyStatus, Store};
 use crate::base::diagnostic::SideEffect;
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
 use crate::linter::rules::change::{implicit_update, rejected_on_reapply, version_drift};
@@ -32,7 +32,7 @@ impl DriftedVersions {
     }
 
     /// Returns the drift that a finding of the simulation reports.
-    pub(crate) fn get(&self, finding: &Reported) -> Option<SideEffect> {
+    pub(crate) fn get(&self, finding: &Finding) -> Option<SideEffect> {
         self.0.get(&(finding.rule, finding.place)).copied()
     }
 }

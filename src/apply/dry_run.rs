@@ -108,7 +108,7 @@ pub(super) fn resend_unchanged<'a>(
             }
             _ => {}
         }
-        if findings.iter().any(|finding| is_rejection(finding)) {
+        if findings.iter().any(is_rejection) {
             result.status = ApplyStatus::Rejected;
         }
     }

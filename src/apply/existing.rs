@@ -8,7 +8,7 @@ use crate::apply::admission::is_rejection;
 use crate::apply::passes::SimulatedObject;
 use crate::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
 use crate::apply::store::Store;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::linter::base_findings::{ManifestState, find_in_base};
 
 /// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
@@ -38,7 +38,7 @@ struct BaseDeployment<'c, 'a> {
     store: Store<'a>,
     changes: &'c [ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    findings: OnceCell<HashMap<usize, Vec<Reported>>>,
+    findings: OnceCell<HashMap<usize, Vec<Finding>>>,
 }
 
 impl BaseDeployment<'_, '_> {
@@ -50,9 +50,9 @@ impl BaseDeployment<'_, '_> {
     }
 
     /// Removes and returns the findings of an untouched object that the base has too.
-    fn take_existing(&self, object: &mut SimulatedObject<'_>) -> Vec<Reported> {
+    fn take_existing(&self, object: &mut SimulatedObject<'_>) -> Vec<Finding> {
         let mut marks = self.mark_existing(object).into_iter();
-        let exists = |_: &mut Reported| marks.next() == Some(true);
+        let exists = |_: &mut Finding| marks.next() == Some(true);
         object.findings.extract_if(.., exists).collect()
     }
 
@@ -70,7 +70,7 @@ impl BaseDeployment<'_, '_> {
             .collect()
     }
 
-    fn simulate(&self) -> HashMap<usize, Vec<Reported>> {
+    fn simulate(&self) -> HashMap<usize, Vec<Finding>> {
         let unchanged = self.changes.iter().map(|change| ObjectChange {
             new: change.old,
             is_changed: false,

@@ -1,6 +1,6 @@
 //! Predicts what `kubectl apply` does with a change, using an in-memory model of the API server.
 //!
-//! [`Store::apply`] is the one operation: merge a manifest into the stored object, default it, admit
+//! [`Store::send`] is the one operation: merge a manifest into the stored object, default it, admit
 //! it against the other stored objects, and store it. `simulation` loads the old revision into a
 //! store and applies the new one. Every command that reports on a change takes its rejections from
 //! there.
@@ -20,7 +20,6 @@ mod order;
 mod outdated;
 mod passes;
 mod references;
-mod released;
 mod request;
 mod retained;
 mod simulation;
@@ -39,11 +38,11 @@ pub(crate) use kept::KeptFields;
 pub use object::ApplyRequest;
 pub(crate) use object::MaterializedObjects;
 pub(crate) use outdated::OutdatedExports;
+pub use passes::SimulatedObject;
 pub(crate) use references::check_reference_order;
-pub use released::{AppliedObject, ApplyResponse};
 pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
 pub(crate) use slots::DeploymentPath;
 pub(crate) use snapshot::StoredForms;
 pub use store::{ApplyStatus, Store};
+pub(crate) use update::rejections_caused_by;
 pub(crate) use update::revise_findings;
-pub use update::{lint_applied, rejections_caused_by};

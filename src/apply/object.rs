@@ -4,9 +4,9 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::base::yaml::YamlDocument;
 use crate::gardener::apply::{FieldOverlay, ShootVersions};
@@ -168,7 +168,7 @@ pub(super) struct MergedRequest<'a> {
     /// The stored object that it replaces.
     pub previous: Option<ObjectContent<'a>>,
     /// What the merge revealed that admission cannot see in the merged object.
-    pub findings: Vec<Reported>,
+    pub findings: Vec<Finding>,
 }
 
 impl<'a> MergedRequest<'a> {

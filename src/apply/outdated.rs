@@ -138,7 +138,7 @@ impl<'t> OutdatedExports<'t> {
                 let requests: Vec<_> = batch.iter().map(request).collect();
                 let responses = store.validate(&Vec::from_iter(&requests));
                 for (&(id, position), findings) in batch.iter().zip(responses) {
-                    if findings.iter().any(|finding| is_rejection(finding)) {
+                    if findings.iter().any(is_rejection) {
                         store.set(id, Some(load(id, &exports[position])));
                         rejected.push(position);
                     }

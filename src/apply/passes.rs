@@ -6,12 +6,12 @@ use crate::apply::admission::is_rejection;
 use crate::apply::object::{ApplyRequest, object_name};
 use crate::apply::store::{ApplyStatus, Store};
 use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 
 /// The final result for one manifest of a revision.
 #[derive(Clone, Debug)]
-pub(crate) struct SimulatedObject<'a> {
+pub struct SimulatedObject<'a> {
     /// The manifest.
     pub request: ApplyRequest<'a>,
     /// The result of the last attempt.
@@ -19,12 +19,12 @@ pub(crate) struct SimulatedObject<'a> {
     /// The pass of the last attempt, from 1. It is 0 if the object's profile was never created.
     pub pass: usize,
     /// The findings of the last attempt.
-    pub findings: Vec<Reported>,
+    pub findings: Vec<Finding>,
 }
 
 impl SimulatedObject<'_> {
     /// Whether the object is still rejected after the last pass.
-    pub(crate) fn is_rejected(&self) -> bool {
+    pub fn is_rejected(&self) -> bool {
         self.status == ApplyStatus::Rejected
     }
 
@@ -36,10 +36,7 @@ impl SimulatedObject<'_> {
 impl<'a> Store<'a> {
     /// Applies CloudProfiles, then NamespacedCloudProfiles, then Shoots, and repeats that for the
     /// rejected ones until a pass stores nothing.
-    pub(crate) fn simulate_revision(
-        &mut self,
-        requests: &[ApplyRequest<'a>],
-    ) -> Vec<SimulatedObject<'a>> {
+    pub fn simulate_revision(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<SimulatedObject<'a>> {
         if self.mode == ApplyMode::Replace {
             return self.replace_all(requests);
         }
@@ -102,7 +99,7 @@ impl<'a> Store<'a> {
         let findings = self.validate(&merged.iter().collect::<Vec<_>>());
         let results = requests.iter().zip(findings).map(|(&request, findings)| SimulatedObject {
             request,
-            status: if findings.iter().any(|finding| is_rejection(finding)) {
+            status: if findings.iter().any(is_rejection) {
                 ApplyStatus::Rejected
             } else {
                 ApplyStatus::Stored

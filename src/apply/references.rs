@@ -7,9 +7,8 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
 use crate::analysis::neighbors::references::{ReferenceTarget, find_referenced_kind, list_targets};
 use crate::apply::slots::Slot;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::{apply_order, dry_run_order};
@@ -19,7 +18,7 @@ use crate::linter::rules::change::{apply_order, dry_run_order};
 pub(crate) fn check_reference_order(
     neighbors: &Neighbors<'_>,
     has_server_dry_run: bool,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let sources = neighbors.sources;
     let mut findings = Vec::new();
     for (target, object) in list_first_references(neighbors) {

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::object::{ApplyRequest, MergedRequest, StoredObject};
 use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::yaml;
 use crate::gardener::apply::{
     FieldOverlay, LAST_APPLIED, POPULATED_FIELDS, Populator, ShootVersions, StoredDependency,
@@ -21,7 +21,7 @@ pub(super) fn merge_request<'a>(
     request: ApplyRequest<'a>,
     stored: Option<&StoredObject<'a>>,
     mode: ApplyMode,
-) -> (MergedRequest<'a>, Vec<Reported>) {
+) -> (MergedRequest<'a>, Vec<Finding>) {
     if request.manifest.shape.is_empty() {
         return merge_fields(request, stored, mode);
     }
@@ -34,7 +34,7 @@ pub(super) fn merge_fields<'a>(
     request: ApplyRequest<'a>,
     stored: Option<&StoredObject<'a>>,
     mode: ApplyMode,
-) -> (MergedRequest<'a>, Vec<Reported>) {
+) -> (MergedRequest<'a>, Vec<Finding>) {
     let manifest = request.manifest;
     // Findings are matched to their object by the address of its subject, which copies share.
     let _ = manifest.subject();
@@ -101,7 +101,7 @@ fn repopulate_fields(
     manifest: &DecodedObject<'_>,
     [stored, last_applied]: [Cursor<'_>; 2],
     mode: ApplyMode,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     let is_scheduled = !is_exported(stored) || field_at(stored, "spec.seedName").is_set();
     // An export does not tell which of its fields came from a manifest.

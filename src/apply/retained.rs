@@ -13,11 +13,10 @@ use crate::apply::passes::SimulatedObject;
 use crate::apply::request::merge_request;
 use crate::apply::store::{BATCH_SIZE, Store};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Label;
+use crate::base::finding::{Finding, Label};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::reported::Reported;
 use crate::base::secrets::{ManifestValue, ValueContext};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
@@ -60,7 +59,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [SimulatedObject<'a>], s
     }
 }
 
-fn is_field_error(finding: &Reported) -> bool {
+fn is_field_error(finding: &Finding) -> bool {
     finding.error_type.is_some() && is_rejection(finding)
 }
 
@@ -138,7 +137,7 @@ fn explain_batch<'a>(results: &mut [&mut SimulatedObject<'a>], store: &Store<'a>
     }
 }
 
-fn index_findings(findings: &[Reported]) -> HashSet<(&'static str, &FieldPath)> {
+fn index_findings(findings: &[Finding]) -> HashSet<(&'static str, &FieldPath)> {
     let keys = findings.iter().map(|finding| (finding.rule, &finding.field));
     keys.collect()
 }
@@ -209,7 +208,7 @@ fn describe_fix(fields: &[StaleField], mode: ApplyMode) -> String {
 
 /// Points to a list entry that only the stored object has.
 fn explain_entry(
-    finding: &mut Reported,
+    finding: &mut Finding,
     merged: &MergedRequest<'_>,
     entry: &[PathStep],
     export: Option<&DecodedObject<'_>>,

@@ -13,8 +13,8 @@ use crate::apply::request::foreign_fields;
 use crate::apply::store::{ApplyStatus, BATCH_SIZE, Store};
 use crate::apply::{advice, drift, dry_run, order, retained};
 use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
 use crate::linter::rules::change::unknown_stored_state;
 
@@ -46,11 +46,11 @@ pub(crate) struct Simulation<'a> {
     /// The results that the user asked about.
     pub objects: Vec<SimulatedObject<'a>>,
     /// Findings about the change as a whole.
-    pub findings: Vec<Reported>,
+    pub findings: Vec<Finding>,
     /// Removed versions that Shoots may be running although their manifests name none.
-    pub possible_users: Vec<Reported>,
+    pub possible_users: Vec<Finding>,
     /// The findings in untouched objects that deploying the base has too.
-    pub existing: Vec<Reported>,
+    pub existing: Vec<Finding>,
     /// The untouched objects that have such findings.
     pub(super) drifted: HashSet<usize>,
     pub drifted_versions: drift::DriftedVersions,
@@ -188,7 +188,7 @@ fn explain_results<'a>(
     after: &Store<'a>,
     edited: &HashSet<usize>,
     is_existing: &dyn Fn(&SimulatedObject<'a>) -> bool,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     retained::explain_retained_fields(objects, after);
     // An existing rejection must not hide that the change needs an order.
@@ -256,7 +256,7 @@ fn load_exports<'a>(
     store: &mut Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     if exports.is_empty() {
         return;

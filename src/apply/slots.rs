@@ -4,8 +4,8 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, Membership, UnitId};
 
@@ -72,7 +72,7 @@ impl<'a> DeploymentPath<'a> {
     }
 
     /// Whether the object of a `rejection` has to be applied before a changed one is.
-    pub(crate) fn includes(&self, rejection: &Reported) -> bool {
+    pub(crate) fn includes(&self, rejection: &Finding) -> bool {
         let subject = &rejection.subject;
         let kind = ObjectKind::from_name(subject.kind());
         let namespace = if kind.is_some_and(ObjectKind::namespaced) {

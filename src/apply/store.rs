@@ -14,9 +14,8 @@ use crate::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, Sto
 use crate::apply::request::{merge_fields, merge_request};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Origin;
+use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::gardener::apply::ShootVersions;
 use crate::linter::rules::change::{exported_metadata, repeated_merge_key};
@@ -38,11 +37,11 @@ pub enum ApplyStatus {
 
 /// The API server's response to one manifest.
 #[derive(Clone, Debug)]
-pub(crate) struct SimulatedResponse {
+pub struct SimulatedResponse {
     /// Whether the object was stored.
     pub status: ApplyStatus,
     /// The reasons for a rejection, and other findings about the change.
-    pub findings: Vec<Reported>,
+    pub findings: Vec<Finding>,
 }
 
 /// The stored objects. Cloning is cheap, so alternatives can be tried on a copy.
@@ -91,7 +90,7 @@ impl<'a> Store<'a> {
     /// Merges, defaults, admits and stores manifests of one kind.
     ///
     /// Objects of one kind never refer to each other, so this equals applying them one at a time.
-    pub(crate) fn send(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<SimulatedResponse> {
+    pub fn send(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<SimulatedResponse> {
         let mut responses = Vec::with_capacity(requests.len());
         for batch in requests.chunks(BATCH_SIZE) {
             for (request, (response, object)) in batch.iter().zip(self.dry_run(batch)) {
@@ -109,7 +108,7 @@ impl<'a> Store<'a> {
     }
 
     /// Merges a manifest into the stored object as its deployer does. Also returns the conflicts.
-    pub(super) fn merge(&self, request: ApplyRequest<'a>) -> (MergedRequest<'a>, Vec<Reported>) {
+    pub(super) fn merge(&self, request: ApplyRequest<'a>) -> (MergedRequest<'a>, Vec<Finding>) {
         let manifest = request.manifest;
         let (mut merged, mut conflicts) =
             merge_request(request, self.get(request.id), self.mode_of(manifest));
@@ -122,7 +121,7 @@ impl<'a> Store<'a> {
             kept.restore(&mut overlay, stored.cursor(), manifest.cursor());
             merged.object.overlay = Some(Arc::new(overlay));
             merged.content = merged.object.content();
-            let is_kept = |finding: &Reported| {
+            let is_kept = |finding: &Finding| {
                 let field = finding.field.below(&manifest.object.prefix);
                 field.is_some_and(|field| kept.contains(field))
             };
@@ -161,12 +160,11 @@ impl<'a> Store<'a> {
                         findings.extend(merged.findings);
                         self.check_transport(*request, &mut findings);
                     }
-                    let status =
-                        match (findings.iter().any(|finding| is_rejection(finding)), is_changed) {
-                            (true, _) => ApplyStatus::Rejected,
-                            (false, true) => ApplyStatus::Stored,
-                            (false, false) => ApplyStatus::Unchanged,
-                        };
+                    let status = match (findings.iter().any(is_rejection), is_changed) {
+                        (true, _) => ApplyStatus::Rejected,
+                        (false, true) => ApplyStatus::Stored,
+                        (false, false) => ApplyStatus::Unchanged,
+                    };
                     SimulatedResponse { status, findings }
                 },
             );
@@ -175,11 +173,7 @@ impl<'a> Store<'a> {
 
     /// A manifest with decoding errors is validated without the stored fields that it would retain.
     /// Drops the findings that are only due to their absence.
-    fn drop_unmerged_errors(
-        &self,
-        requests: &[&MergedRequest<'a>],
-        findings: &mut [Vec<Reported>],
-    ) {
+    fn drop_unmerged_errors(&self, requests: &[&MergedRequest<'a>], findings: &mut [Vec<Finding>]) {
         let mut merged = Vec::new();
         let mut unmerged = Vec::new();
         for (request, findings) in requests.iter().zip(findings) {
@@ -240,7 +234,7 @@ impl<'a> Store<'a> {
     }
 
     /// Validates each request against all other stored objects.
-    pub(super) fn validate(&self, requests: &[&MergedRequest<'a>]) -> Vec<Vec<Reported>> {
+    pub(super) fn validate(&self, requests: &[&MergedRequest<'a>]) -> Vec<Vec<Finding>> {
         let mut findings = vec![Vec::new(); requests.len()];
         for (exists, operation) in [(true, Operation::Update), (false, self.operation_if_absent)] {
             let (positions, group): (Vec<usize>, Vec<&MergedRequest<'a>>) = requests
@@ -270,7 +264,7 @@ impl<'a> Store<'a> {
     }
 
     /// Validates stored objects of one kind as updates that change nothing.
-    pub(super) fn revalidate(&self, ids: &[usize]) -> Vec<Vec<Reported>> {
+    pub(super) fn revalidate(&self, ids: &[usize]) -> Vec<Vec<Finding>> {
         let request = |id: &usize| {
             let stored = self.get(*id)?;
             // Findings are matched to their object by its subject, which copies share.
@@ -349,14 +343,14 @@ impl<'a> Store<'a> {
     }
 
     /// Adds the effects of how a manifest is sent, as opposed to what it says.
-    fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Reported>) {
+    fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Finding>) {
         let mode = self.mode_of(request.manifest);
         let exists = self.get(request.id).is_some();
         if exists && mode == ApplyMode::Client {
             repeated_merge_key::merge_duplicates(request.manifest, findings);
         }
         if mode == ApplyMode::Client && !self.is_applied_server_side(request.id) {
-            let is_too_large = |finding: &Reported| finding.origin == Origin::Size;
+            let is_too_large = |finding: &Finding| finding.origin == Origin::Size;
             if !findings.iter().any(is_too_large) {
                 client_side_apply::reject_if_too_large(request.manifest, findings);
             }

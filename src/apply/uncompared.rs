@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::namesakes::find_unmatched_shoots;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::{GapEffect, Sources};
 use crate::linter::lint::LintedUpdate;
 use crate::linter::rules::change::version_drift::{self, UncomparedReason};
@@ -13,7 +13,7 @@ use crate::linter::rules::change::version_drift::{self, UncomparedReason};
 pub(super) fn report_uncompared_shoots(
     update: &LintedUpdate<'_>,
     sources: &Sources,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     for shoot in find_unmatched_shoots(update.input, update.context, update.exports, sources) {
         version_drift::report_unmatched(&shoot, sources, out);

@@ -1,9 +1,8 @@
 //! Connects the store to `lint --old` and to the commands that edit manifests.
 
-use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::apply::admission::is_rejection;
 use crate::apply::object::object_name;
 use crate::apply::simulation::{ObjectChange, Simulation, simulate_changes};
@@ -13,38 +12,18 @@ use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{self, LintOutcome, LintRequest, LintedUpdate};
+use crate::linter::lint::{self, LintRequest, LintedUpdate};
 use crate::linter::rules::change::version_drift;
 use crate::linter::rules::size::client_side_apply;
 use crate::linter::rules::{self, RuleCheck};
-
-/// Lints `input`. The rejections of objects that differ from `old` come from applying them.
-#[must_use]
-pub fn lint_applied(
-    sources: &Sources,
-    input: &[InputFile],
-    context: &[InputFile],
-    old: &[InputFile],
-    settings: &Settings,
-    progress: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
-    let progress = RefCell::new(progress);
-    let report = |done, total| progress.borrow_mut()(done, total);
-    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
-    let [input, context, old] = files.each_ref().map(Vec::from_iter);
-    let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    let request = LintRequest { progress: Some(&report), ..request.tracing_causes() };
-    request.run_with(&revise_findings).into_outcome()
-}
 
 /// Replaces the rejections of a lint run with those of applying its input to the stored objects, if
 /// there are any.
 pub(crate) fn revise_findings(
     request: LintRequest<'_>,
     update: &LintedUpdate<'_>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let LintRequest { sources, settings, old, .. } = request;
     let deployment = sources.deployment();
@@ -62,7 +41,7 @@ pub(crate) fn revise_findings(
 ///
 /// `files` are all files before the edit, and `is_replaced` selects those that `edited` replaces.
 #[must_use]
-pub fn rejections_caused_by(
+pub(crate) fn rejections_caused_by(
     sources: &Sources,
     files: &[ParsedFile<'_>],
     edited: &[&ParsedFile<'_>],
@@ -74,7 +53,7 @@ pub fn rejections_caused_by(
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
         let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
-        let mut findings = request.run_with(&revise_findings).into_outcome().findings;
+        let mut findings = request.run_with(&revise_findings).findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };
@@ -93,8 +72,8 @@ pub(super) fn simulate_update<'a>(
     simulate_changes(store, &object_changes(update), update.exports, is_incomplete)
 }
 
-pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Reported>) {
-    let is_from_store = |finding: &Reported| {
+pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Finding>) {
+    let is_from_store = |finding: &Finding| {
         is_rejection(finding)
             || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, RuleCheck::Apply))
     };
@@ -111,7 +90,7 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
     findings.retain(|finding| {
         finding.rule != client_side_apply::RULE.name || !oversized.contains(&finding.place)
     });
-    let key = |finding: &Reported| (finding.rule, finding.place, finding.field.clone());
+    let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
     let superseded = findings.extract_if(.., |finding| {
         subjects.contains(&finding.subject_id()) && is_from_store(finding)
     });

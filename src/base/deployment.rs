@@ -102,11 +102,12 @@ impl ExportSummary {
 }
 
 /// The Gardener feature gates that are public fields of [`Deployment`].
-pub const SHOOT_GATES: [&str; 2] = ["DisableNginxIngressInShoot", "LiveControlPlaneMigration"];
+pub(crate) const SHOOT_GATES: [&str; 2] =
+    ["DisableNginxIngressInShoot", "LiveControlPlaneMigration"];
 
 impl Deployment {
     /// Sets a feature gate for Shoots, such as one of the [`SHOOT_GATES`]. Other names are ignored.
-    pub fn set_gate(&mut self, name: &str, enabled: bool) {
+    pub(crate) fn set_gate(&mut self, name: &str, enabled: bool) {
         let [nginx_ingress, live_migration] = SHOOT_GATES;
         if name == nginx_ingress {
             self.disable_nginx_ingress = enabled;
@@ -161,11 +162,8 @@ pub enum ApplyMode {
 }
 
 impl ApplyMode {
-    /// The modes other than `Flux`. The length is part of the public type, so it cannot grow.
-    pub const ALL: [Self; 4] = [Self::Client, Self::Server, Self::ServerForce, Self::Replace];
-
     /// All modes.
-    pub(crate) const SUPPORTED: &[Self] =
+    pub(crate) const ALL: &[Self] =
         &[Self::Client, Self::Server, Self::ServerForce, Self::Flux, Self::Replace];
 
     /// The name used in flags, settings and JSON.
@@ -183,12 +181,12 @@ impl ApplyMode {
     /// Looks up a mode by name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::SUPPORTED.iter().copied().find(|mode| mode.as_str() == name)
+        Self::ALL.iter().copied().find(|mode| mode.as_str() == name)
     }
 
     /// Whether the API server merges the manifest, rather than kubectl.
     #[must_use]
-    pub fn is_server_side(self) -> bool {
+    pub(crate) fn is_server_side(self) -> bool {
         matches!(self, Self::Server | Self::ServerForce | Self::Flux)
     }
 }

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
-/// The characters that Windows-1252 assigns to the bytes 0x80 to 0x9F. `?` marks unassigned bytes.
-const WINDOWS_1252: &str = "€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, WINDOWS_1252};
+
 /// Bytes without a usable character are mapped to the private use area, starting here.
 const PRIVATE_USE: u32 = 0xF700;
 
@@ -22,17 +22,9 @@ pub(crate) enum FileEncoding {
 impl FileEncoding {
     /// Decodes valid UTF-16 that starts with a byte order mark.
     pub(crate) fn decode_utf16(bytes: &[u8]) -> Option<(String, Self)> {
-        let (big_endian, rest) = match bytes {
-            [0xFF, 0xFE, rest @ ..] => (false, rest),
-            [0xFE, 0xFF, rest @ ..] => (true, rest),
-            _ => return None,
-        };
-        let (pairs, remainder) = rest.as_chunks::<2>();
-        let units = pairs.iter().map(|pair| {
-            if big_endian { u16::from_be_bytes(*pair) } else { u16::from_le_bytes(*pair) }
-        });
-        let text = char::decode_utf16(units).collect::<Result<String, _>>().ok()?;
-        remainder.is_empty().then_some((text, Self::Utf16 { big_endian }))
+        let (encoding, mark) = Encoding::for_bom(bytes).filter(|(found, _)| *found != UTF_8)?;
+        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark..])?;
+        Some((text.into_owned(), Self::Utf16 { big_endian: encoding == UTF_16BE }))
     }
 
     /// Decodes the bytes that are not valid UTF-8 as Windows-1252, a superset of Latin-1. Each byte
@@ -48,11 +40,10 @@ impl FileEncoding {
                     text.push(*character);
                     continue;
                 }
-                let readable =
-                    WINDOWS_1252.chars().nth(usize::from(byte - 0x80)).unwrap_or(char::from(byte));
+                let readable = WINDOWS_1252.decode(&[byte]).0.chars().next()?;
                 let character = [readable, char::from_u32(PRIVATE_USE + u32::from(byte))?]
                     .into_iter()
-                    .find(|character| *character != '?' && !valid.contains(*character))?;
+                    .find(|character| !character.is_control() && !valid.contains(*character))?;
                 table.push((character, byte));
                 text.push(character);
             }
@@ -91,4 +82,11 @@ impl FileEncoding {
         }
         Cow::Owned(bytes)
     }
+}
+
+/// Decodes a file that the API server never sees, and that is not written back. Spreadsheets on
+/// Windows save CSV in Windows-1252.
+pub(crate) fn decode_table(bytes: &[u8]) -> Cow<'_, str> {
+    let encoding = if str::from_utf8(bytes).is_ok() { UTF_8 } else { WINDOWS_1252 };
+    encoding.decode(bytes).0
 }

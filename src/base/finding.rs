@@ -2,15 +2,22 @@
 //! fields are described in `docs/reference/output-formats.md`.
 
 use std::borrow::Cow;
+use std::cmp::Ordering;
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::Relaxed;
 
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use crate::base::coverage::UNRENDERED;
+use crate::base::message::Message;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::object::{list_item_path, qualified_name};
 use crate::base::model::path::FieldPath;
+use crate::base::source::FileId;
 use crate::base::source::{Place, Sources, Span};
 
 /// The severity of a finding. The highest severity determines the exit code.
@@ -86,6 +93,10 @@ pub enum ErrorType {
     NotFound,
     /// A value of the wrong type.
     TypeInvalid,
+    /// A list with too many entries.
+    TooMany,
+    /// A value that makes the API server's validation itself fail.
+    Internal,
 }
 
 /// A labelled source location that explains a finding.
@@ -128,8 +139,10 @@ pub struct Fix {
 }
 
 /// Which object a finding is about.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 pub struct Subject {
+    #[serde(skip)]
+    pub(crate) id: SubjectId,
     /// Position of the document in the file, from 0.
     pub document: usize,
     /// The object's kind.
@@ -143,21 +156,51 @@ pub struct Subject {
     pub name: Option<String>,
 }
 
-/// Identifies the object of a finding while that object or one of its findings exists.
-///
-/// Equal subjects can belong to different objects, and a finding can point into another object's
-/// file. The released [`Finding`] cannot gain a field, so the ID is derived from the allocation that
-/// all findings about an object share.
+/// Subjects are compared by what they show.
+impl Ord for Subject {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.key().cmp(&other.key())
+    }
+}
+
+impl PartialOrd for Subject {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl PartialEq for Subject {
+    fn eq(&self, other: &Self) -> bool {
+        self.key() == other.key()
+    }
+}
+
+impl Eq for Subject {}
+
+impl Hash for Subject {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.key().hash(state);
+    }
+}
+
+/// Identifies the object of a finding. Equal subjects can belong to different objects, and a finding
+/// can point into another object's file. The order depends on thread scheduling.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct SubjectId(usize);
 
-impl SubjectId {
-    pub(crate) fn new(subject: &Arc<Subject>) -> Self {
-        Self(Arc::as_ptr(subject).addr())
+/// Each default is a new ID.
+impl Default for SubjectId {
+    fn default() -> Self {
+        static NEXT: AtomicUsize = AtomicUsize::new(0);
+        Self(NEXT.fetch_add(1, Relaxed))
     }
 }
 
 impl Subject {
+    fn key(&self) -> (usize, [Option<&str>; 3]) {
+        (self.document, [&self.kind, &self.namespace, &self.name].map(Option::as_deref))
+    }
+
     /// The object's kind, or an empty string if unknown.
     #[must_use]
     pub fn kind(&self) -> &str {
@@ -220,6 +263,7 @@ const DEFERRED_SUFFIX: &str =
 
 /// A problem or observation about a manifest.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub struct Finding {
     /// The name of the rule, as `group/name`.
     pub rule: &'static str,
@@ -263,11 +307,62 @@ pub struct Finding {
     pub cause: Option<FindingCause>,
     /// The API server reports this error only once the errors of earlier stages are fixed.
     pub afterwards: bool,
+    /// The short form of the message. `None` if that is the whole message.
+    pub(crate) summary: Option<String>,
+    /// Set if the finding says only that checks were skipped for lack of this.
+    pub(crate) missing_input: Option<MissingInput>,
+    /// The names of the entries that have the problem, if the rule groups them.
+    pub(crate) members: Vec<String>,
+    /// The edits that would remove the mistake. Unlike a fix, they may be a guess.
+    pub(crate) repair: Option<Repair>,
+    /// The name that an unresolved reference may mean. It becomes the fix only with evidence.
+    pub(crate) candidate: Option<Box<NameCandidate>>,
+    /// The rule and place under which stored suppressions and baselines may know the finding.
+    pub(crate) former: Option<(&'static str, Place)>,
+    /// A more general rule whose settings apply to the finding too.
+    pub(crate) general_rule: Option<&'static str>,
+    /// The place that identifies the finding in baselines and fingerprints, if it marks another one.
+    pub(crate) identity: Option<Place>,
+    /// The anchor with the values that it hides, as a stored baseline may have it.
+    pub(crate) unmasked_anchor: Option<String>,
+    /// The user's files whose settings apply to a finding in rendered text.
+    pub(crate) origin_files: Vec<FileId>,
+    /// Its position among the unfiltered findings of its run, if it can be compared with another run.
+    pub(crate) ordinal: Option<usize>,
+}
+
+/// Edits that are only applied in memory, to see which findings follow from a mistake.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Repair {
+    pub file: FileId,
+    pub edits: Vec<Edit>,
+}
+
+/// The defined name that is nearest to a reference. Either of the two can be the misspelled one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NameCandidate {
+    pub written: String,
+    /// The position of the reference.
+    pub offset: u32,
+    pub defined: String,
+    /// Changes the reference to the defined name.
+    pub fix: Fix,
+}
+
+/// What cpcap needs to run the checks that it skipped.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum MissingInput {
+    /// The profile of a Shoot, or the parent of a NamespacedCloudProfile.
+    Profile(ObjectKind, String),
+    /// The output of a template.
+    Rendering,
+    /// The values of placeholders.
+    Variables,
 }
 
 impl Finding {
     pub(crate) fn subject_id(&self) -> SubjectId {
-        SubjectId::new(&self.subject)
+        self.subject.id
     }
 
     pub(crate) fn key(&self) -> CauseKey<'_> {
@@ -287,8 +382,9 @@ impl Finding {
         severity: Severity,
         origin: Origin,
         place: Place,
-        message: impl Into<String>,
+        message: impl Into<Message>,
     ) -> Self {
+        let Message { text, summary } = message.into();
         Self {
             rule: code,
             severity,
@@ -299,7 +395,7 @@ impl Finding {
             field: FieldPath::ROOT,
             error_type: None,
             value: None,
-            message: message.into(),
+            message: text,
             help: None,
             related: Vec::new(),
             fix: None,
@@ -310,7 +406,53 @@ impl Finding {
             inherited: false,
             cause: None,
             afterwards: false,
+            summary,
+            missing_input: None,
+            members: Vec::new(),
+            repair: None,
+            candidate: None,
+            former: None,
+            general_rule: None,
+            identity: None,
+            unmasked_anchor: None,
+            origin_files: Vec::new(),
+            ordinal: None,
         }
+    }
+
+    /// The short form of the message, for the first line of a report.
+    pub(crate) fn summary(&self) -> &str {
+        self.summary.as_deref().unwrap_or(&self.message)
+    }
+
+    /// The fix, or else the one that lacks evidence.
+    pub(crate) fn proposed_fix(&self) -> Option<&Fix> {
+        self.fix.as_ref().or(self.candidate.as_ref().map(|candidate| &candidate.fix))
+    }
+
+    /// The rules under which settings may know the finding. Usually each is the finding's own.
+    pub(crate) fn list_rule_names(&self) -> [&'static str; 3] {
+        let former = self.former.map_or(self.rule, |(rule, _)| rule);
+        [self.rule, former, self.general_rule.unwrap_or(self.rule)]
+    }
+
+    /// Returns a copy of the message with its summary.
+    pub(crate) fn to_message(&self) -> Message {
+        Message { text: self.message.clone(), summary: self.summary.clone() }
+    }
+
+    pub(crate) fn set_message(&mut self, message: impl Into<Message>) {
+        Message { text: self.message, summary: self.summary } = message.into();
+    }
+
+    pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
+        self.set_message(message);
+        self
+    }
+
+    /// Adds sentences to the message, but not to its summary.
+    pub(crate) fn explain(&mut self, sentences: impl AsRef<str>) {
+        self.set_message(self.to_message().explain(sentences));
     }
 
     /// Marks the finding as reported only once earlier errors are fixed.
@@ -422,6 +564,8 @@ impl ErrorType {
             Self::TooLong => "FieldValueTooLong",
             Self::NotFound => "FieldValueNotFound",
             Self::TypeInvalid => "FieldValueTypeInvalid",
+            Self::TooMany => "FieldValueTooMany",
+            Self::Internal => "InternalError",
         }
     }
 }
@@ -455,7 +599,3 @@ impl Serialize for ErrorType {
         serializer.serialize_str(self.as_str())
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::FindingCause as Follows;

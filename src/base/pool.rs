@@ -1,6 +1,6 @@
 //! Lets a result outlive the merged profile that it was computed from.
 //!
-//! The released result types hold `&str` with the lifetime of that profile, so they cannot own their
+//! Results hold `&str` with the lifetime of that profile, which is cheaper than owning their
 //! text. [`Detach`] makes them refer to a [`Pool`] instead, which lives as long as the input.
 
 use std::borrow::{Borrow, Cow};

@@ -5,14 +5,14 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 
 use crate::base::progress::{self, Count};
 
-pub const MOST: usize = 4;
+pub(crate) const MOST: usize = 4;
 
 static CORES: LazyLock<usize> =
     LazyLock::new(|| std::thread::available_parallelism().map_or(MOST, usize::from));
 
 /// Maps `items` on up to `threads` threads, which take `batch` items at a time. After each of its
 /// own batches, the calling thread reports overall progress to `report_progress`.
-pub fn parallel_map<'i, T: Sync, R: Send>(
+pub(crate) fn parallel_map<'i, T: Sync, R: Send>(
     items: &'i [T],
     threads: usize,
     batch: usize,

@@ -9,7 +9,6 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::compare::changed_files::{Definitions, RepeatedManifest};
 
@@ -42,7 +41,7 @@ pub(crate) struct LandscapeDefinitions<'a> {
 /// The second definitions that a change adds to one landscape, or edits.
 #[derive(Default)]
 pub(crate) struct Duplicates {
-    pub findings: Vec<Reported>,
+    pub findings: Vec<Finding>,
     /// The number of definitions in each file that are not known to be errors.
     remaining: BTreeMap<FileId, usize>,
 }
@@ -283,22 +282,21 @@ impl Duplicates {
         let severity = if duplicate.fails { Severity::Error } else { Severity::Warning };
         let subject = duplicate.item.subject();
         let message = format!("{} is defined twice, {}", subject.kind_and_name(), duplicate.detail);
-        let mut finding = Reported::without_rule(
-            DUPLICATE_OBJECT,
-            severity,
-            Origin::Change,
-            duplicate.place,
-            message,
-        )
-        .map(|base| Finding {
+        let mut finding = Finding {
             subject: Arc::clone(subject),
             help: Some(duplicate.help.to_owned()),
             related: vec![Label {
                 place: duplicate.other,
                 text: "the other definition".to_owned(),
             }],
-            ..base
-        });
+            ..Finding::without_rule(
+                DUPLICATE_OBJECT,
+                severity,
+                Origin::Change,
+                duplicate.place,
+                message,
+            )
+        };
         SourceMap::new(sources).relocate(&mut finding);
         self.findings.push(finding);
     }

@@ -7,7 +7,7 @@
 //! `cpcap diff` prints the result. `ops::check` adds the new lint findings first.
 
 #[allow(missing_docs)]
-pub mod impact;
+pub(crate) mod impact;
 pub(crate) mod plan;
 pub(crate) mod verdict;
 

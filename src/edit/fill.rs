@@ -17,7 +17,7 @@ use crate::base::yaml::{AnnotationStep, NodeId, NodeKind, NodeValue, Tree, read}
 ///
 /// Returns `None` if any other value would change, for example through an alias.
 #[must_use]
-pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String> {
+pub(crate) fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String> {
     let documents = read(text);
     let [document] = &documents[..] else {
         return None;

@@ -30,7 +30,7 @@ pub(crate) mod verify;
 pub(crate) use comments::find_dropped_comments;
 pub(crate) use copies::ItemCopy;
 pub(crate) use fields::{find_owner, remove_enclosing_item, remove_field};
-pub use fill::fill;
+pub(crate) use fill::fill;
 pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
 pub(crate) use insert::{insert_entry_after, prepend_entries, set_value};
 pub(crate) use kept_comments::ItemMerge;

@@ -50,7 +50,7 @@ impl<'e> Patch<'e> {
 
     /// Maps an offset to the new text. A deleted byte maps to the next surviving one.
     #[must_use]
-    pub fn moved(&self, offset: u32) -> u32 {
+    pub(crate) fn moved(&self, offset: u32) -> u32 {
         let before = self.edits.partition_point(|edit| {
             edit.span.start < offset || (edit.span.start == offset && edit.span.is_empty())
         });
@@ -63,30 +63,25 @@ impl<'e> Patch<'e> {
 
     /// Maps a non-empty, unedited span to the new text.
     #[must_use]
-    pub fn moved_span(&self, span: Span) -> Span {
+    pub(crate) fn moved_span(&self, span: Span) -> Span {
         let start = self.moved(span.start);
         Span::new(start as usize, start as usize + span.len())
     }
 
     /// The edits that change something inside a span.
-    pub fn inside(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
+    pub(crate) fn inside(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
         self.near(span).filter(move |edit| edit.span.start < span.end && edit.span.end > span.start)
     }
 
     /// The edits that overlap a span or are adjacent to it.
-    pub fn near(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
+    pub(crate) fn near(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
         let from = self.edits.partition_point(|edit| edit.span.end < span.start);
         self.edits[from..].iter().copied().take_while(move |edit| edit.span.start <= span.end)
     }
 
-    /// The edits in the order of the text.
-    pub fn edits(&self) -> impl Iterator<Item = &'e Edit> + '_ {
-        self.edits.iter().copied()
-    }
-
     /// Returns the range of an edit's replacement in the new text.
     #[must_use]
-    pub fn written_for(&self, edit: Span) -> (u32, u32) {
+    pub(crate) fn written_for(&self, edit: Span) -> (u32, u32) {
         let end = self.moved(edit.end);
         let index = self.edits.partition_point(|other| other.span < edit);
         let text = self.edits.get(index).map_or(0, |edit| Span::at(edit.text.len()).start);
@@ -95,7 +90,7 @@ impl<'e> Patch<'e> {
 
     /// Returns the spans of all replacements in the new text.
     #[must_use]
-    pub fn written(&self) -> Vec<Span> {
+    pub(crate) fn written(&self) -> Vec<Span> {
         let mut before = 0;
         let span = |(edit, after): (&&Edit, &i64)| {
             let start = usize::try_from(i64::from(edit.span.start) + before).unwrap_or(0);

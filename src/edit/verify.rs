@@ -9,7 +9,7 @@ use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
 /// Whether the new text differs from the old one only where the edits are.
 #[must_use]
-pub fn is_kept(
+pub(crate) fn is_kept(
     old_text: &str,
     old: &[YamlDocument<'_>],
     patch: &Patch<'_>,

@@ -54,7 +54,7 @@ impl DecodedSection {
 
     /// Returns the field if `problem`, whose path starts at the object, is an unknown one.
     pub(crate) fn to_unknown_field(&self, problem: &ShapeProblem) -> Option<UnknownField> {
-        let ShapeKind::UnknownField { owner, crowd, .. } = problem.kind else {
+        let ShapeKind::UnknownField { owner, is_one_of_many, .. } = problem.kind else {
             return None;
         };
         Some(UnknownField {
@@ -62,7 +62,7 @@ impl DecodedSection {
             path: problem.field.clone(),
             span: problem.span,
             owner,
-            is_one_of_many: crowd,
+            is_one_of_many,
         })
     }
 }

@@ -107,7 +107,7 @@ pub(crate) fn adjust_problems(
         let owner =
             schema::root(kind).and_then(|root| root.at(&names)).map_or("", |owner| owner.name);
         problems.extend(fields.into_iter().map(|field| ShapeProblem {
-            kind: ShapeKind::UnknownField { name: name.to_owned(), owner, crowd: false },
+            kind: ShapeKind::UnknownField { name: name.to_owned(), owner, is_one_of_many: false },
             field: field.path,
             node: field.value,
             key: Some(field.key),

@@ -6,6 +6,7 @@ use crate::base::field_evidence::ObjectField;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{DocumentContent, ObjectKind, classify_document};
 use crate::base::model::path::FieldPath;
+use crate::base::model::path::Path;
 use crate::base::model::shape::{self, ShapeProblem};
 use crate::base::release::GardenerRelease;
 use crate::base::yaml;
@@ -25,7 +26,8 @@ pub(crate) fn find_unknown_fields(
     let (tree, Some(root)) = (object.tree(), object.node()) else {
         return Vec::new();
     };
-    let check = if preview.worker_capabilities { shape::check_with_preview } else { shape::check };
+    let options = shape::ShapeOptions::for_preview(preview.worker_capabilities);
+    let check = |tree, node, root| options.check(tree, node, root, &Path::ROOT);
     let mut fields = Vec::new();
     let mut add = |section: &DecodedSection, problems: &[ShapeProblem]| {
         fields.extend(problems.iter().filter_map(|problem| section.to_unknown_field(problem)));

@@ -17,7 +17,7 @@ use crate::output::{Document, TerminalOptions, json};
 
 /// When to use colors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub enum ColorChoice {
+pub(crate) enum ColorChoice {
     /// Only on a terminal.
     #[default]
     Auto,
@@ -101,7 +101,7 @@ impl Io<'_> {
     /// Whether to write colours to a stream: the flag, then `NO_COLOR`, then `CLICOLOR_FORCE`, then
     /// `CLICOLOR=0`, then whether it is a terminal.
     #[must_use]
-    pub fn color(&self, terminal: bool, choice: Option<ColorChoice>) -> bool {
+    pub(crate) fn color(&self, terminal: bool, choice: Option<ColorChoice>) -> bool {
         let is_set = |name: &str| (self.env)(name).is_some_and(|value| !value.is_empty());
         match choice.unwrap_or_default() {
             ColorChoice::Always => true,
@@ -177,7 +177,7 @@ impl Io<'_> {
     }
 
     /// Prints a one-line message to stderr, with control characters escaped.
-    pub fn complain(&mut self, text: &str) {
+    pub(crate) fn complain(&mut self, text: &str) {
         // There is nowhere to report a failure to write to stderr.
         drop(writeln!(
             self.stderr,

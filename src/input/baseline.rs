@@ -87,7 +87,7 @@ fn read_baseline(
     }
 }
 
-/// Renames the entries that reach an input through a symbolic link. Before 1.0.0, an entry had the
+/// Renames the entries that reach an input through a symbolic link. A stored entry may have the
 /// path of its file as it was typed, relative to `unresolved`, the baseline's own path as typed.
 fn resolve_links(baseline: &mut Baseline, unresolved: &Path, sources: &Sources, cwd: &Path) {
     let known: HashSet<&String> = baseline.names.values().collect();

@@ -281,7 +281,7 @@ pub(crate) struct ApplyModeArgs {
 
 impl ValueEnum for ApplyMode {
     fn value_variants<'a>() -> &'a [Self] {
-        Self::SUPPORTED
+        Self::ALL
     }
 
     fn to_possible_value(&self) -> Option<PossibleValue> {

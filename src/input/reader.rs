@@ -10,7 +10,6 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource};
-use crate::base::model::cursor::Spanned;
 use crate::base::source::Sources;
 use crate::host::paths::identify_path;
 use crate::host::{CliResult, Io};
@@ -110,12 +109,9 @@ impl<'a> InputReader<'a> {
         let landscape =
             self.landscapes().iter().find(|landscape| name == Some(landscape.name.as_str()));
         if let (Some(config), Some(landscape)) = (&mut reader.config, landscape) {
-            let general = &mut config.file.general;
-            if let Some(release) = landscape.gardener_release {
-                general.gardener_minor = Some(Spanned::new(release.minor(), release.span));
-                config.file.gardener_release = Some(release.value);
-            }
-            general.feature_gates.extend_from_slice(&landscape.feature_gates);
+            config.file.gardener_release =
+                landscape.gardener_release.or(config.file.gardener_release);
+            config.file.feature_gates.extend_from_slice(&landscape.feature_gates);
         }
         reader
     }

@@ -1,6 +1,8 @@
 //! The short way into the library, for the two most common tasks.
 
+pub(crate) mod comparison;
 mod image;
+pub(crate) mod modules;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;

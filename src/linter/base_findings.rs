@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 
 use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
+use crate::base::finding::Finding;
 use crate::base::model::object::list_item_path;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::linter::rules::find_diagnostic_kind;
 
 /// What is known about the manifest of an object in the two revisions.
@@ -28,7 +28,7 @@ enum Identity<'f> {
 
 const IDENTITIES: usize = 3;
 
-fn list_identities(finding: &Reported, state: ManifestState) -> [Option<Identity<'_>>; IDENTITIES] {
+fn list_identities(finding: &Finding, state: ManifestState) -> [Option<Identity<'_>>; IDENTITIES] {
     let field = finding.field.below(&list_item_path(&finding.field));
     let field = FieldPath::of(field.unwrap_or_default());
     [
@@ -42,8 +42,8 @@ fn list_identities(finding: &Reported, state: ManifestState) -> [Option<Identity
 /// Returns, for each of the `findings` of one object, the position of the same finding in `base`.
 /// A position is returned twice only if its members are now split among several findings.
 pub(crate) fn find_in_base(
-    findings: &[&Reported],
-    base: &[&Reported],
+    findings: &[&Finding],
+    base: &[&Finding],
     state: ManifestState,
 ) -> Vec<Option<usize>> {
     let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();
@@ -79,14 +79,14 @@ pub(crate) fn find_in_base(
 }
 
 /// Each entry that becomes unusable is news, even if the base has the finding for other entries.
-fn is_about_unusable_members(finding: &Reported) -> bool {
+fn is_about_unusable_members(finding: &Finding) -> bool {
     !finding.members.is_empty()
         && find_diagnostic_kind(finding.rule) == DiagnosticKind::Mistake(MistakeKind::Unusable)
 }
 
 /// A finding is located at its first member, so it moves if the change repairs that one. It is not
 /// new as long as the base reports all its members.
-fn find_members(finding: &Reported, base: &[&Reported]) -> Option<usize> {
+fn find_members(finding: &Finding, base: &[&Finding]) -> Option<usize> {
     let first = finding.members.first()?;
     let mut positions: HashMap<&str, usize> = HashMap::new();
     for (position, old) in base.iter().enumerate().filter(|(_, old)| old.rule == finding.rule) {

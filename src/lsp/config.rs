@@ -5,7 +5,7 @@ use std::path::Path;
 use lsp_types::{Diagnostic, DiagnosticSeverity};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::config::file::{ConfigFile, ConfigProblem, NAME};
+use crate::base::config::file::{ConfigProblem, Configuration, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
 use crate::input::repository::Confinement;
@@ -54,7 +54,7 @@ pub(super) fn diagnose_config(
 }
 
 /// Checks for conflicting feature gates and missing paths.
-fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<ConfigProblem> {
+fn check_consistency(config: &Configuration, dir: &Path) -> Vec<ConfigProblem> {
     let problem = |field: &str, span: Span, message: String| ConfigProblem {
         field: field.to_owned(),
         message,
@@ -63,7 +63,7 @@ fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<ConfigProblem> {
     };
     let mut problems = Vec::new();
     let gates = config.feature_gates.iter().map(|gate| &gate.value);
-    let minor = config.gardener_minor.as_ref().map(|minor| minor.value);
+    let minor = config.gardener_release.map(|release| release.minor());
     if let Err(reason) =
         Gates::chosen(minor, gates.map(|(name, enabled)| (name.as_str(), *enabled)))
         && let Some(first) = config.feature_gates.first()

@@ -24,6 +24,16 @@ mod tests;
 mod uris;
 mod workspace;
 
+pub use features::PositionConverter;
+pub use features::PositionEncoding;
+pub use features::analyze_document;
+pub use features::apply_changes;
+pub use features::completions;
+pub use features::folds;
+pub use features::hover;
+pub use features::lenses;
+pub use features::renamable;
+pub use features::symbols;
 use std::collections::VecDeque;
 use std::io::{self, BufReader, Write};
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -39,8 +49,6 @@ use args::LspArgs;
 use environment::ServerEnvironment;
 use framing::IncomingFrame;
 use server::{LanguageServer, LoopControl};
-
-pub use features::*;
 
 /// The delay before linting after an edit, so that a burst of keystrokes causes one run.
 const DEBOUNCE: Duration = Duration::from_millis(60);
@@ -59,7 +67,7 @@ pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     // Never joined: a blocking read on stdin cannot be interrupted.
     let reading = thread::Builder::new().spawn(move || {
         let mut stdin = BufReader::new(io::stdin());
-        while let Ok(Some(message)) = framing::read_frame(&mut stdin) {
+        while let Some(message) = framing::read_frame(&mut stdin) {
             if incoming.send(message).is_err() {
                 break;
             }

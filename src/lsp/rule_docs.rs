@@ -3,6 +3,7 @@
 
 use lsp_types::Uri;
 
+use crate::base::manual::rule_url;
 use crate::host::disk;
 use crate::lsp::features;
 use crate::lsp::uris;
@@ -18,7 +19,7 @@ impl RuleDocFiles {
     /// The URI of a rule's documentation. `None` if the rule is unknown or the file cannot be
     /// written.
     pub(crate) fn uri(&mut self, rule: &str) -> Option<Uri> {
-        if let Some(url) = crate::docs_url(rule) {
+        if let Some(url) = rule_url(rule) {
             return url.parse().ok();
         }
         let page = adapt_page(features::page(rule)?);

@@ -6,22 +6,18 @@
 
 pub(crate) mod csv;
 pub(crate) mod excerpt;
-#[doc(hidden)]
-pub mod findings;
+pub(crate) mod findings;
 mod grid;
 pub(crate) mod html;
 pub(crate) mod json;
 pub(crate) mod markdown;
-#[doc(hidden)]
-pub mod pages;
+pub(crate) mod pages;
 pub(crate) mod profile_order;
 pub(crate) mod runner_commands;
-#[doc(hidden)]
-pub mod schemas;
+pub(crate) mod schemas;
 pub(crate) mod shared_values;
 mod terminal;
-#[doc(hidden)]
-pub mod views;
+pub(crate) mod views;
 pub(crate) mod wrap;
 
 use std::borrow::Cow;
@@ -35,7 +31,7 @@ pub(crate) use terminal::share_layout;
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub struct TerminalOptions {
+pub(crate) struct TerminalOptions {
     /// Width to wrap at, in columns.
     pub width: usize,
     pub color: bool,
@@ -441,7 +437,3 @@ impl Document {
         markdown::render_blocks(&self.blocks)
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::TerminalOptions as Look;

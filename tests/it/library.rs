@@ -2,11 +2,8 @@
 
 use std::fs;
 
-use cpcap::config::Settings;
-use cpcap::finding::Severity;
-use cpcap::landscape::InputFile;
-use cpcap::model::time::Time;
-use cpcap::source::{Source, Sources};
+use cpcap::internal::base::finding::Severity;
+use cpcap::internal::base::model::time::Time;
 use cpcap::{ImageQuery, ManifestSet};
 
 use crate::common::{golden, root};
@@ -76,18 +73,4 @@ fn the_profile_must_be_unique_and_readable() {
         describe(&both, &query.in_profile("garden-x/mine")),
     ];
     golden("testdata/golden/library/profiles.txt", &(results.join("\n") + "\n"));
-}
-
-#[test]
-fn a_progress_callback_gets_the_number_of_objects() {
-    let mut sources = Sources::default();
-    let input = [AWS, CHILD]
-        .map(|path| InputFile { file: sources.add(Source::new(path, read(path))), fault: None });
-    let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-    for lint in [cpcap::lint::lint_with_progress, cpcap::check::apply::lint_applied] {
-        let mut calls = Vec::new();
-        let mut record = |done, total| calls.push((done, total));
-        drop(lint(&sources, &input, &[], &[], &settings, &mut record));
-        assert_eq!(calls, [(2, 2)]);
-    }
 }

@@ -41,7 +41,7 @@ pub fn golden(path: impl AsRef<Path>, actual: &str) {
 
 /// The result of a command line.
 pub struct Ran {
-    pub exit: cpcap::cli::Exit,
+    pub exit: cpcap::internal::cli::Exit,
     pub stdout: String,
     pub stderr: String,
 }
@@ -104,13 +104,13 @@ impl Dir {
     }
 
     /// Runs a command line returned by [`parse_args`].
-    pub fn run_parsed(&self, cli: &cpcap::cli::Cli) -> Ran {
-        ran(self.path(), &[], &|_| None, None, |io| cpcap::cli::run_parsed(cli, io))
+    pub fn run_parsed(&self, cli: &cpcap::internal::cli::Cli) -> Ran {
+        ran(self.path(), &[], &|_| None, None, |io| cpcap::internal::cli::run_parsed(cli, io))
     }
 }
 
 /// Parses a command line once for repeated runs.
-pub fn parse_args(args: &[&str]) -> cpcap::cli::Cli {
+pub fn parse_args(args: &[&str]) -> cpcap::internal::cli::Cli {
     clap::Parser::try_parse_from(with_program_name(args)).unwrap()
 }
 
@@ -136,7 +136,7 @@ pub fn run_at(
 
 /// Keeps a test from passing because its command never ran.
 #[track_caller]
-fn reject_usage_error(args: &[&str], exit: cpcap::cli::Exit) {
+fn reject_usage_error(args: &[&str], exit: cpcap::internal::cli::Exit) {
     if exit.code() == 2
         && let Some(error) = find_usage_error(args)
     {
@@ -145,7 +145,8 @@ fn reject_usage_error(args: &[&str], exit: cpcap::cli::Exit) {
 }
 
 fn find_usage_error(args: &[&str]) -> Option<clap::Error> {
-    let parsed: Result<cpcap::cli::Cli, _> = clap::Parser::try_parse_from(with_program_name(args));
+    let parsed: Result<cpcap::internal::cli::Cli, _> =
+        clap::Parser::try_parse_from(with_program_name(args));
     // The help and the version are errors too.
     parsed.err().filter(clap::Error::use_stderr)
 }
@@ -161,7 +162,7 @@ pub fn run_unchecked(
     let lookup =
         |name: &str| env.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned());
     let args = with_program_name(args).map(Into::into);
-    ran(cwd, stdin.as_bytes(), &lookup, width, |io| cpcap::cli::run(args, io))
+    ran(cwd, stdin.as_bytes(), &lookup, width, |io| cpcap::internal::cli::run(args, io))
 }
 
 /// Prepends the program name to the arguments.
@@ -175,17 +176,17 @@ fn ran(
     mut stdin: &[u8],
     env: &dyn Fn(&str) -> Option<String>,
     width: Option<usize>,
-    run: impl FnOnce(&mut cpcap::cli::Io<'_>) -> cpcap::cli::Exit,
+    run: impl FnOnce(&mut cpcap::internal::cli::Io<'_>) -> cpcap::internal::cli::Exit,
 ) -> Ran {
     let mut stdout = Vec::new();
     let mut stderr = Vec::new();
-    let exit = run(&mut cpcap::cli::Io {
+    let exit = run(&mut cpcap::internal::cli::Io {
         stdin: &mut stdin,
         stdout: &mut stdout,
         stderr: &mut stderr,
         env,
         cwd: cwd.to_path_buf(),
-        now: cpcap::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
+        now: cpcap::internal::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
         stdout_terminal: false,
         stderr_terminal: false,
         width,
@@ -204,12 +205,12 @@ pub fn run_to(
     cwd: &Path,
     args: &[&str],
     stdout: &mut dyn std::io::Write,
-    now: cpcap::base::model::time::Time,
-) -> (cpcap::cli::Exit, String) {
+    now: cpcap::internal::base::model::time::Time,
+) -> (cpcap::internal::cli::Exit, String) {
     let mut stderr = Vec::new();
-    let exit = cpcap::cli::run(
+    let exit = cpcap::internal::cli::run(
         with_program_name(args).map(Into::into),
-        &mut cpcap::cli::Io {
+        &mut cpcap::internal::cli::Io {
             stdin: &mut std::io::empty(),
             stdout,
             stderr: &mut stderr,

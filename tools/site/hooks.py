@@ -69,9 +69,6 @@ def on_page_markdown(markdown: str, page: Any, **_: object) -> str:
     # The rule table matches almost every query, and only repeats those pages.
     if page.file.src_uri == "rules.md":
         page.meta["search"] = {"exclude": True}
-    # A page without a title only forwards a path that a release prints.
-    if not markdown.startswith("# "):
-        page.meta["search"] = {"exclude": True}
     if page.file.src_uri == "reference/settings.md":
         markdown = SETTINGS_TABLE.sub(rewrite_settings, markdown)
 

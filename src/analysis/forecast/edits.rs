@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use super::Component;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
@@ -39,19 +38,7 @@ pub(crate) struct ProfileEdits<'a> {
 pub(crate) struct ProfileEditsCache<'a>(HashMap<Revisions<ObjectId<'a>>, ProfileEdits<'a>>);
 
 impl<'a> ProfileEditsCache<'a> {
-    pub(crate) fn compare(
-        &mut self,
-        old: &EffectiveProfile<'a>,
-        new: &EffectiveProfile<'a>,
-    ) -> ProfileEdits<'a> {
-        let profiles = Revisions::new(old, new);
-        self.compare_objects(
-            profiles.map(|profile| profile.item),
-            profiles.map(|profile| profile.parent),
-        )
-    }
-
-    /// Like [`Self::compare`], for profiles that are not merged yet.
+    /// Finds the edits between two revisions of a profile, which need not be merged.
     pub(crate) fn compare_objects(
         &mut self,
         items: Revisions<&'a DecodedObject<'a>>,

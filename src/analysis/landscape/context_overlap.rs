@@ -11,7 +11,7 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Source};
 
 /// Maps a file to the file whose location is used to resolve its references.
-pub type HomeFiles = BTreeMap<FileId, FileId>;
+pub(crate) type HomeFiles = BTreeMap<FileId, FileId>;
 
 /// The old and the new objects with one name.
 type ComparedObjects<'l, 't> = Revisions<Vec<&'l DecodedObject<'t>>>;
@@ -24,7 +24,7 @@ impl<'t> Landscape<'t> {
     /// at the same relative path. Otherwise it matches if it is the only exact copy of either
     /// revision. A copy belongs to a different landscape, and is kept, if the same directory search
     /// also covers the compared files or if other context objects are nearer to them.
-    pub fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
+    pub(crate) fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
         let mut by_key: HashMap<ObjectKey<'_>, ComparedObjects<'_, '_>> = HashMap::new();
         for (side, landscape) in [(Side::Old, old), (Side::New, new)] {
             for item in &landscape.items {
@@ -137,7 +137,7 @@ impl<'t> Landscape<'t> {
     }
 
     /// Sets the home file of each object.
-    pub fn settle(&mut self, origins: &HomeFiles) {
+    pub(crate) fn settle(&mut self, origins: &HomeFiles) {
         for item in self.items.iter_mut().chain(&mut self.superseded) {
             item.home = origins.get(&item.file).copied().unwrap_or(item.home);
         }
@@ -159,7 +159,3 @@ fn has_same_relative_path(source: &Source, sides: &ComparedObjects<'_, '_>) -> b
         && others().any(|other| has_same_place(other.source))
         && !others().any(|other| source.is_searched_with(other.source))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::HomeFiles as Homes;

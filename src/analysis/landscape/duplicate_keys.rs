@@ -6,7 +6,7 @@ use crate::base::yaml::{NodeId, NodeValue, ProblemKind, Tree, YamlDocument};
 
 /// The fields that appear only in an overwritten value.
 #[must_use]
-pub fn overwritten_fields(document: &YamlDocument<'_>, object: NodeId) -> Vec<FieldPath> {
+pub(crate) fn overwritten_fields(document: &YamlDocument<'_>, object: NodeId) -> Vec<FieldPath> {
     let mut fields = Vec::new();
     if document
         .problems
@@ -78,7 +78,3 @@ fn collect_missing_fields(
         _ => {}
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::overwritten_fields as replaced;

@@ -6,9 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::pairing::{KEY_FIELDS, ObjectKey};
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::base::config::Preview;
 use crate::base::finding::Subject;
-use crate::base::model::object::{self, DocumentContent};
 use crate::base::model::path::FieldPath;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
@@ -16,39 +14,17 @@ use crate::base::yaml::{YamlDocument, may_be_template};
 
 /// Several definitions of an object in one file, any of which may take effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DuplicateObjects {
+pub(crate) struct DuplicateObjects {
     /// The kind, namespace and name that they share.
     pub subject: Subject,
     /// The location of each definition's name.
     pub places: Vec<Place>,
 }
 
-/// Finds the unresolved duplicates in files that have not been decoded yet.
-#[must_use]
-pub fn find_unresolved_duplicates<'t>(files: &[&'t ParsedFile<'t>]) -> Vec<DuplicateObjects> {
-    let may_repeat = |file: &&&'t ParsedFile<'t>| {
-        let mut known = HashSet::new();
-        let units = file
-            .documents
-            .iter()
-            .flat_map(|document| object::classify_document(&document.tree, file.text));
-        let mut objects = units.filter_map(|unit| match unit {
-            DocumentContent::Object(object) => {
-                Some((object.kind, *object.meta.namespace, *object.meta.name))
-            }
-            _ => None,
-        });
-        objects.any(|object| !known.insert(object))
-    };
-    let in_file =
-        |file: &&'t ParsedFile<'t>| Landscape::with_preview([*file], Preview::default()).unclear();
-    files.iter().filter(may_repeat).flat_map(in_file).collect()
-}
-
 impl<'t> Landscape<'t> {
     /// The duplicates within a file for which the effective definition cannot be determined.
     #[must_use]
-    pub fn unclear(&self) -> Vec<DuplicateObjects> {
+    pub(crate) fn unclear(&self) -> Vec<DuplicateObjects> {
         let mut by_key: BTreeMap<(FileId, ObjectKey<'_>), Vec<&DecodedObject<'t>>> =
             BTreeMap::new();
         let by_file = self.items.chunk_by(|a, b| a.file == b.file);
@@ -68,13 +44,13 @@ impl<'t> Landscape<'t> {
 
     /// The unresolved duplicates that include `item`, if any.
     #[must_use]
-    pub fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
+    pub(crate) fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
         self.unclear().into_iter().find(|copies| copies.places.contains(&item.name_at()))
     }
 
     /// All objects in input order, including superseded duplicates.
     #[must_use]
-    pub fn all(&self) -> Vec<&DecodedObject<'t>> {
+    pub(crate) fn all(&self) -> Vec<&DecodedObject<'t>> {
         let mut objects: Vec<&DecodedObject<'t>> =
             self.items.iter().chain(&self.superseded).collect();
         if !self.superseded.is_empty() {
@@ -110,7 +86,7 @@ impl<'t> Landscape<'t> {
     /// Each duplicate in a file, paired with the last definition. Excludes patches, objects with an
     /// unreadable name, and templates, which may render only one of the definitions.
     #[must_use]
-    pub fn repeated(&self) -> Vec<(&DecodedObject<'t>, &DecodedObject<'t>)> {
+    pub(crate) fn repeated(&self) -> Vec<(&DecodedObject<'t>, &DecodedObject<'t>)> {
         let mut pairs: Vec<_> = self.superseded().collect();
         let by_file = self.items.chunk_by(|a, b| a.file == b.file);
         let is_plain = |items: &&[DecodedObject<'_>]| !may_be_template(items[0].text);
@@ -177,7 +153,3 @@ impl DecodedObject<'_> {
             && (self.refused.is_empty() || !KEY_FIELDS.into_iter().any(is_rejected))
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{DuplicateObjects as Copies, find_unresolved_duplicates as unclear};

@@ -11,7 +11,7 @@ use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::yaml::{NodeValue, Tree, YamlDocument};
 
 /// The file names that Kustomize accepts for a kustomization.
-pub const KUSTOMIZATION_FILE_NAMES: [&str; 3] =
+pub(crate) const KUSTOMIZATION_FILE_NAMES: [&str; 3] =
     ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// The evidence that an object is a patch.
@@ -25,7 +25,11 @@ pub enum PatchEvidence {
 
 /// The patch files that a kustomization lists, resolved against its directory.
 #[must_use]
-pub fn listed_patches(path: &str, text: &str, documents: &[YamlDocument<'_>]) -> BTreeSet<String> {
+pub(crate) fn listed_patches(
+    path: &str,
+    text: &str,
+    documents: &[YamlDocument<'_>],
+) -> BTreeSet<String> {
     let (directory, base) = split_path(path);
     let mut files = BTreeSet::new();
     if !KUSTOMIZATION_FILE_NAMES.contains(&base) {
@@ -123,12 +127,6 @@ pub(super) fn remove_directive_problems(problems: &mut Vec<ShapeProblem>) {
 pub(crate) fn is_kustomization(path: &str) -> bool {
     KUSTOMIZATION_FILE_NAMES.contains(&split_path(path).1)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    KUSTOMIZATION_FILE_NAMES as NAMES, PatchEvidence as Patch, listed_patches as listed,
-};
 
 #[cfg(test)]
 mod tests {

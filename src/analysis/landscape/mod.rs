@@ -1,26 +1,26 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
-pub mod context_overlap;
+pub(crate) mod context_overlap;
 mod create_only;
 mod derived;
-pub mod duplicate_keys;
-pub mod duplicates;
+pub(crate) mod duplicate_keys;
+pub(crate) mod duplicates;
 pub(crate) mod export;
 pub(crate) mod fleet;
 mod foreign_documents;
 pub(crate) mod forms;
-pub mod kustomize;
+pub(crate) mod kustomize;
 mod offsets;
-pub mod pairing;
+pub(crate) mod pairing;
 pub(crate) mod placeholders;
-pub mod rejected_fields;
+pub(crate) mod rejected_fields;
 mod selection;
-pub mod separators;
+pub(crate) mod separators;
 pub(crate) mod shoot_counts;
 mod stored_order;
 mod templates;
 mod unchecked_fields;
-pub mod unreadable_fields;
+pub(crate) mod unreadable_fields;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
@@ -40,6 +40,7 @@ use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::{
     self, DocumentContent, ForeignObject, ObjectKind, RecognizedObject, UnrecognizedObject,
 };
+use crate::base::model::path::Path;
 use crate::base::model::schema;
 use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
 use crate::base::model::shoot::{ProfileReference, Shoot};
@@ -54,7 +55,7 @@ use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
 use crate::gardener::shoot::unmanaged::read_shoot;
 
-pub use templates::UnrenderedTemplate;
+pub(crate) use templates::UnrenderedTemplate;
 
 /// A file to parse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +71,7 @@ pub struct InputFile {
 pub struct ParsedFile<'s> {
     /// The file's ID in `Sources`.
     pub file: FileId,
-    /// The file whose location is used to resolve references; see [`context_overlap`].
+    /// The file whose location is used to resolve references; see `context_overlap`.
     pub home: FileId,
     /// The file's name and line index.
     pub source: &'s Source,
@@ -91,7 +92,7 @@ pub struct ParsedFile<'s> {
 pub struct DecodedObject<'t> {
     /// The file that contains the object.
     pub file: FileId,
-    /// The file whose location is used to find the nearest profile; see [`context_overlap`].
+    /// The file whose location is used to find the nearest profile; see `context_overlap`.
     pub home: FileId,
     /// The file's name and line index.
     pub source: &'t Source,
@@ -135,7 +136,7 @@ pub enum ObjectSpec<'t> {
 impl<'t> ObjectSpec<'t> {
     /// The spec of a profile as written, without anything inherited from a parent.
     #[must_use]
-    pub fn profile(&self) -> Option<&CloudProfile<'t>> {
+    pub(crate) fn profile(&self) -> Option<&CloudProfile<'t>> {
         match self {
             Self::CloudProfile(profile) => Some(profile),
             Self::NamespacedCloudProfile(child) => Some(&child.spec),
@@ -173,7 +174,7 @@ pub enum OtherKind<'t> {
 impl OtherKind<'_> {
     /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     #[must_use]
-    pub fn may_be_ours(&self) -> bool {
+    pub(crate) fn may_be_ours(&self) -> bool {
         match self {
             Self::Unknown(unknown) => unknown.may_be_ours(),
             Self::List(_) => false,
@@ -213,7 +214,7 @@ pub struct Landscape<'t> {
 impl OtherDocument<'_> {
     /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     #[must_use]
-    pub fn may_be_ours(&self) -> bool {
+    pub(crate) fn may_be_ours(&self) -> bool {
         !self.is_stranger && self.what.may_be_ours()
     }
 
@@ -253,7 +254,7 @@ impl<'t> DecodedObject<'t> {
 
     /// The identity of the object in findings.
     #[must_use]
-    pub fn subject(&self) -> &Arc<Subject> {
+    pub(crate) fn subject(&self) -> &Arc<Subject> {
         let named = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         self.subject.get_or_init(|| {
             Arc::new(Subject {
@@ -261,13 +262,14 @@ impl<'t> DecodedObject<'t> {
                 kind: Some(self.object.kind.as_str().to_owned()),
                 namespace: named(*self.object.meta.namespace),
                 name: named(*self.object.meta.name),
+                ..Subject::default()
             })
         })
     }
 
     /// The subject, if it has been created. If not, no finding refers to this object.
     #[must_use]
-    pub fn known_subject(&self) -> Option<&Arc<Subject>> {
+    pub(crate) fn known_subject(&self) -> Option<&Arc<Subject>> {
         self.subject.get()
     }
 
@@ -285,7 +287,7 @@ impl<'t> DecodedObject<'t> {
 
     /// Whether a `name` or `namespace/name` argument selects this object.
     #[must_use]
-    pub fn is_called(&self, text: &str) -> bool {
+    pub(crate) fn is_called(&self, text: &str) -> bool {
         let (_, namespace, name) = self.key();
         match text.split_once('/') {
             Some(qualified) => qualified == (namespace, name),
@@ -295,13 +297,13 @@ impl<'t> DecodedObject<'t> {
 
     /// The size of the object as compact JSON, in bytes. Cached.
     #[must_use]
-    pub fn size(&self) -> u64 {
+    pub(crate) fn size(&self) -> u64 {
         self.sizes().written.whole()
     }
 
     /// The size of one node as compact JSON, in bytes.
     #[must_use]
-    pub fn size_of(&self, node: NodeId) -> u64 {
+    pub(crate) fn size_of(&self, node: NodeId) -> u64 {
         self.sizes().written.of(&self.document.tree, node)
     }
 
@@ -392,7 +394,7 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
 impl ParsedFile<'_> {
     /// Finds a second manifest in a document, which means that a `---` is missing.
     #[must_use]
-    pub fn lost_manifest(&self, document: &YamlDocument<'_>) -> Option<MissingSeparator> {
+    pub(crate) fn lost_manifest(&self, document: &YamlDocument<'_>) -> Option<MissingSeparator> {
         if self.strangers.contains(&document.index) {
             return None;
         }
@@ -402,7 +404,7 @@ impl ParsedFile<'_> {
 
     /// Whether unrendered template syntax makes a document impossible to validate.
     #[must_use]
-    pub fn is_broken_template(&self, document: &YamlDocument<'_>) -> bool {
+    pub(crate) fn is_broken_template(&self, document: &YamlDocument<'_>) -> bool {
         self.template.is_some_and(|template| template.broken)
             && is_broken(document)
             && !self.strangers.contains(&document.index)
@@ -419,7 +421,7 @@ impl<'t> Landscape<'t> {
 
     /// Like [`Self::new`], but also accepts the fields of enabled preview features.
     #[must_use]
-    pub fn with_preview(
+    pub(crate) fn with_preview(
         files: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         preview: Preview,
     ) -> Self {
@@ -443,14 +445,14 @@ impl<'t> Landscape<'t> {
 
     /// A shared landscape without objects.
     #[must_use]
-    pub fn empty() -> &'t Self {
+    pub(crate) fn empty() -> &'t Self {
         static EMPTY: OnceLock<Landscape<'static>> = OnceLock::new();
         EMPTY.get_or_init(Landscape::default)
     }
 
     /// The files that the objects were decoded from.
     #[must_use]
-    pub fn files(&self) -> &[&'t ParsedFile<'t>] {
+    pub(crate) fn files(&self) -> &[&'t ParsedFile<'t>] {
         &self.files
     }
 
@@ -502,7 +504,7 @@ impl<'t> Landscape<'t> {
     /// Whether a Shoot or NamespacedCloudProfile may have been missed because of a syntax error or
     /// a misspelled kind.
     #[must_use]
-    pub fn hides_users(&self) -> bool {
+    pub(crate) fn hides_users(&self) -> bool {
         self.hides_objects
             || self.has_unknown_documents
             || self.others.iter().any(OtherDocument::may_be_ours)
@@ -606,7 +608,7 @@ impl<'t> Landscape<'t> {
 
     /// The only object of a kind, provided that all objects come from one file.
     #[must_use]
-    pub fn only(&self, kind: ObjectKind) -> Option<&DecodedObject<'t>> {
+    pub(crate) fn only(&self, kind: ObjectKind) -> Option<&DecodedObject<'t>> {
         let [only] = self.by_kind.get(&kind)?.as_slice() else {
             return None;
         };
@@ -670,9 +672,9 @@ fn check_shape(
     object: &RecognizedObject<'_>,
     preview: Preview,
 ) -> Vec<ShapeProblem> {
-    let check = if preview.worker_capabilities { shape::check_with_preview } else { shape::check };
+    let options = shape::ShapeOptions::for_preview(preview.worker_capabilities);
     schema::root(object.kind.as_str())
-        .map_or_else(Vec::new, |root| check(&document.tree, object.node, root))
+        .map_or_else(Vec::new, |root| options.check(&document.tree, object.node, root, &Path::ROOT))
 }
 
 fn decode_object<'t>(
@@ -720,12 +722,3 @@ fn decode_object<'t>(
         sizes: OnceLock::new(),
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DecodedObject as Item, InputFile as Input, ObjectSpec as Body, OtherDocument as Other,
-    ParsedFile as ReadFile, UnrenderedTemplate as Unrendered, context_overlap as homes,
-    duplicate_keys as repeated, duplicates as copies, parse_files as read,
-    rejected_fields as refused, separators as manifests, unreadable_fields as unread,
-};

@@ -14,45 +14,45 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
 
 /// The kind, namespace and name of an object.
-pub type ObjectKey<'a> = (ObjectKind, &'a str, &'a str);
+pub(crate) type ObjectKey<'a> = (ObjectKind, &'a str, &'a str);
 
 /// The fields of the key.
 pub(super) const KEY_FIELDS: [&str; 2] = ["metadata.name", "metadata.namespace"];
 
 /// Identifies an object by file, document index and path within a `List`.
-pub type ObjectId<'a> = (FileId, usize, &'a FieldPath);
+pub(crate) type ObjectId<'a> = (FileId, usize, &'a FieldPath);
 
 impl DecodedObject<'_> {
     /// The kind, namespace and name. CloudProfiles are cluster-scoped, so their namespace is
     /// ignored.
     #[must_use]
-    pub fn key(&self) -> ObjectKey<'_> {
+    pub(crate) fn key(&self) -> ObjectKey<'_> {
         let object = &self.object;
         (object.kind, object.namespace(), *object.meta.name)
     }
 
     /// Whether its name or namespace could not be read.
     #[must_use]
-    pub fn hides_key(&self) -> bool {
+    pub(crate) fn hides_key(&self) -> bool {
         !self.unread.is_empty()
             && KEY_FIELDS.iter().any(|path| self.unread.hides(&FieldPath::from(*path)))
     }
 
     /// The ID of the object, which is unique even if names are not.
     #[must_use]
-    pub fn object_id(&self) -> ObjectId<'_> {
+    pub(crate) fn object_id(&self) -> ObjectId<'_> {
         (self.file, self.document.index, &self.object.prefix)
     }
 
     /// The location of `metadata.name`.
     #[must_use]
-    pub fn name_at(&self) -> Place {
+    pub(crate) fn name_at(&self) -> Place {
         Place { file: self.file, span: self.object.meta.name.span }
     }
 
     /// Whether two objects are equal, ignoring comments and key order.
     #[must_use]
-    pub fn is_equivalent(&self, other: &DecodedObject<'_>) -> bool {
+    pub(crate) fn is_equivalent(&self, other: &DecodedObject<'_>) -> bool {
         let [own_text, other_text] =
             [self, other].map(|item| item.text.get(item.document.span.range()));
         let matched =
@@ -66,7 +66,7 @@ impl DecodedObject<'_> {
 
     /// Whether two objects have equal specs.
     #[must_use]
-    pub fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
+    pub(crate) fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
         let spec = self.cursor().field("spec");
         let other_spec = other.cursor().field("spec");
         self.is_equivalent(other) || spec.same_as(other_spec)
@@ -74,7 +74,7 @@ impl DecodedObject<'_> {
 
     /// Whether a finding refers to this object.
     #[must_use]
-    pub fn is_meant_by(&self, finding: &Finding) -> bool {
+    pub(crate) fn is_meant_by(&self, finding: &Finding) -> bool {
         (finding.place.file, finding.subject.document) == (self.file, self.document.index)
             && finding.field.below(&self.object.prefix).is_some()
     }
@@ -86,7 +86,7 @@ impl DecodedObject<'_> {
 
     /// The ID that the findings about this object have.
     pub(crate) fn subject_id(&self) -> SubjectId {
-        SubjectId::new(self.subject())
+        self.subject().id
     }
 }
 
@@ -118,7 +118,7 @@ pub struct AmbiguousPairing {
 impl AmbiguousPairing {
     /// Whether one file contains several candidates, so that paths cannot distinguish them.
     #[must_use]
-    pub fn share_a_file(&self) -> bool {
+    pub(crate) fn share_a_file(&self) -> bool {
         [&self.old, &self.new].into_iter().any(|places| {
             let mut known = HashSet::new();
             places.iter().any(|place| !known.insert(place.file))
@@ -127,7 +127,7 @@ impl AmbiguousPairing {
 
     /// Records the locations of the candidates.
     #[must_use]
-    pub fn new(group: &AmbiguousGroup<'_>) -> Self {
+    pub(crate) fn new(group: &AmbiguousGroup<'_>) -> Self {
         let places =
             |items: &[&DecodedObject<'_>]| items.iter().map(|item| item.name_at()).collect();
         let subject = group
@@ -147,7 +147,7 @@ impl AmbiguousPairing {
 
 /// The result of matching two revisions.
 #[derive(Debug, Default)]
-pub struct RevisionPairing<'a> {
+pub(crate) struct RevisionPairing<'a> {
     /// The matched, added and removed objects, sorted by name and path.
     pub pairs: Vec<ObjectRevisions<'a>>,
     /// The objects with several possible matches.
@@ -158,7 +158,7 @@ impl<'a> RevisionPairing<'a> {
     /// Matches objects by name, then by relative path. A moved object is recognised by its content,
     /// or by being the only one left in both revisions.
     #[must_use]
-    pub fn new(old: &'a Landscape<'a>, new: &'a Landscape<'a>) -> Self {
+    pub(crate) fn new(old: &'a Landscape<'a>, new: &'a Landscape<'a>) -> Self {
         let mut groups: BTreeMap<ObjectKey<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
         for item in &old.items {
             groups.entry(item.key()).or_default().old.push(item);
@@ -212,7 +212,8 @@ impl<'a> RevisionPairing<'a> {
 }
 
 /// The old and the new revision of an object. Either may be absent.
-pub type ObjectRevisions<'a> = (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>);
+pub(crate) type ObjectRevisions<'a> =
+    (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>);
 
 impl<'a> RevisionPairing<'a> {
     /// Handles unmatched objects that share a directory with a matched one. Names are unique within
@@ -297,7 +298,7 @@ impl<'a> AmbiguousGroup<'a> {
 
 /// A pairing that the caller has already computed.
 #[derive(Debug, Default)]
-pub struct KnownPairing<'a> {
+pub(crate) struct KnownPairing<'a> {
     /// Maps each new object to the stored object it replaces.
     pub stored: BTreeMap<ObjectId<'a>, ObjectId<'a>>,
     /// The context objects to keep.
@@ -306,7 +307,7 @@ pub struct KnownPairing<'a> {
 
 /// Maps input objects to the stored objects they update.
 #[derive(Debug, Default)]
-pub struct StoredObjects<'a> {
+pub(crate) struct StoredObjects<'a> {
     by_new_object: HashMap<ObjectId<'a>, &'a DecodedObject<'a>>,
     /// The objects that could update any of several stored objects.
     pub ambiguous: Vec<AmbiguousGroup<'a>>,
@@ -317,7 +318,7 @@ impl<'a> StoredObjects<'a> {
     /// object of a kind, those match even if their names differ. In directories, that is an
     /// addition and a removal.
     #[must_use]
-    pub fn new(landscape: &'a Landscape<'a>, stored: &'a Landscape<'a>) -> Self {
+    pub(crate) fn new(landscape: &'a Landscape<'a>, stored: &'a Landscape<'a>) -> Self {
         if stored.items.is_empty() {
             return Self::default();
         }
@@ -341,7 +342,7 @@ impl<'a> StoredObjects<'a> {
 
     /// Uses a precomputed pairing.
     #[must_use]
-    pub fn known(
+    pub(crate) fn known(
         landscape: &'a Landscape<'a>,
         stored: &'a Landscape<'a>,
         known: &KnownPairing<'_>,
@@ -360,22 +361,14 @@ impl<'a> StoredObjects<'a> {
 
     /// The stored object that `item` updates.
     #[must_use]
-    pub fn of(&self, item: &DecodedObject<'_>) -> Option<&'a DecodedObject<'a>> {
+    pub(crate) fn of(&self, item: &DecodedObject<'_>) -> Option<&'a DecodedObject<'a>> {
         self.by_new_object.get(&item.object_id()).copied()
     }
 }
 
 impl Landscape<'_> {
     /// Retains only the objects with the given IDs.
-    pub fn keep_only(&mut self, known: &BTreeSet<ObjectId<'_>>) {
+    pub(crate) fn keep_only(&mut self, known: &BTreeSet<ObjectId<'_>>) {
         self.retain(|_, item| known.contains(&item.object_id()));
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AmbiguousGroup as Ambiguous, AmbiguousPairing as Rivals, KnownPairing as Known,
-    ObjectId as Standing, ObjectKey as Key, ObjectRevisions as Two, RevisionPairing as Pairing,
-    StoredObjects as Stored,
-};

@@ -13,7 +13,7 @@ pub struct RejectedFields(BTreeSet<FieldPath>);
 
 impl RejectedFields {
     /// The empty set.
-    pub const NOTHING: Self = Self(BTreeSet::new());
+    pub(crate) const NOTHING: Self = Self(BTreeSet::new());
 
     pub(super) fn from_problems<'p>(problems: impl IntoIterator<Item = &'p ShapeProblem>) -> Self {
         let paths = problems.into_iter().map(|problem| problem.field.clone());
@@ -21,37 +21,37 @@ impl RejectedFields {
     }
 
     /// The paths, in order.
-    pub fn paths(&self) -> impl Iterator<Item = &FieldPath> {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &FieldPath> {
         self.0.iter()
     }
 
     /// Whether the set is empty.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Returns a copy with additional paths.
     #[must_use]
-    pub fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
+    pub(crate) fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
         Self(self.0.iter().cloned().chain(paths).collect())
     }
 
     /// Whether exactly this field is rejected. If so, it is present but unreadable.
     #[must_use]
-    pub fn has(&self, path: &Path<'_>) -> bool {
+    pub(crate) fn has(&self, path: &Path<'_>) -> bool {
         !self.0.is_empty() && self.0.contains(&FieldPath::from(path))
     }
 
     /// Whether this field or a descendant is rejected.
     #[must_use]
-    pub fn touches(&self, path: &Path<'_>) -> bool {
+    pub(crate) fn touches(&self, path: &Path<'_>) -> bool {
         !self.0.is_empty() && self.has_below(FieldPath::from(path).steps())
     }
 
     /// Whether the field at `steps` or a descendant is rejected.
     #[must_use]
-    pub fn has_below(&self, steps: &[PathStep]) -> bool {
+    pub(crate) fn has_below(&self, steps: &[PathStep]) -> bool {
         let from_here = (Bound::Included(steps), Bound::Unbounded);
         let mut from_here = self.0.range::<[PathStep], _>(from_here);
         from_here.next().is_some_and(|next| next.steps().starts_with(steps))
@@ -59,13 +59,13 @@ impl RejectedFields {
 
     /// Whether the field at `steps` or an ancestor is rejected.
     #[must_use]
-    pub fn covers(&self, steps: &[PathStep]) -> bool {
+    pub(crate) fn covers(&self, steps: &[PathStep]) -> bool {
         !self.0.is_empty() && (1..=steps.len()).any(|count| self.0.contains(&steps[..count]))
     }
 
     /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
-    pub fn without(&self, dropped: &DroppedVersions) -> Self {
+    pub(crate) fn without(&self, dropped: &DroppedVersions) -> Self {
         let mut removed: BTreeMap<FieldPath, Vec<usize>> = BTreeMap::new();
         for (image, index) in dropped.positions() {
             removed.entry(version_list(image)).or_default().push(index);
@@ -88,10 +88,6 @@ fn reindex_path(path: &FieldPath, removed: &BTreeMap<FieldPath, Vec<usize>>) -> 
     let is_kept = removed.get(before) != Some(index);
     is_kept.then(|| list.clone().index(index - before).join(&FieldPath::of(rest)))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::RejectedFields as Refused;
 
 #[cfg(test)]
 mod tests {

@@ -6,7 +6,7 @@ use crate::base::yaml::{NodeId, NodeKind, ProblemKind, YamlDocument};
 
 /// A missing separator that makes kubectl read only one of two manifests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MissingSeparator {
+pub(crate) struct MissingSeparator {
     /// The first key of the second manifest.
     pub key: Span,
     /// Whether the second manifest is ignored. Otherwise it overwrites the first.
@@ -14,7 +14,10 @@ pub struct MissingSeparator {
 }
 
 /// Finds the first missing separator in a document.
-pub fn find_missing_separator(document: &YamlDocument<'_>, text: &str) -> Option<MissingSeparator> {
+pub(crate) fn find_missing_separator(
+    document: &YamlDocument<'_>,
+    text: &str,
+) -> Option<MissingSeparator> {
     if let Some(manifest) = unseparated_manifests(document, text).into_iter().next() {
         return Some(MissingSeparator { key: manifest.key, is_second: false });
     }
@@ -66,7 +69,7 @@ fn find_column(text: &str, offset: usize) -> usize {
 
 /// A manifest that starts in the middle of a document.
 #[derive(Debug)]
-pub struct UnseparatedManifest {
+pub(crate) struct UnseparatedManifest {
     /// Where a separator belongs: the start of its first line.
     pub start: usize,
     /// The first key of the manifest.
@@ -78,7 +81,10 @@ pub struct UnseparatedManifest {
 }
 
 /// The manifests in a document after the first one.
-pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<UnseparatedManifest> {
+pub(crate) fn unseparated_manifests(
+    document: &YamlDocument<'_>,
+    text: &str,
+) -> Vec<UnseparatedManifest> {
     // Repeated keys are always recorded as problems.
     if document.problems.is_empty() {
         return Vec::new();
@@ -125,10 +131,3 @@ pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<Uns
         Vec::new()
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    MissingSeparator as Lost, UnseparatedManifest as Manifest, find_missing_separator as lost,
-    unseparated_manifests as starts,
-};

@@ -22,7 +22,7 @@ pub struct UnreadableFields {
 }
 
 /// Marks a whole object as unreadable.
-pub static ALL_UNREADABLE: UnreadableFields =
+pub(crate) static ALL_UNREADABLE: UnreadableFields =
     UnreadableFields { values: RejectedFields::NOTHING, open: BTreeSet::new(), incomplete: true };
 
 impl UnreadableFields {
@@ -65,13 +65,13 @@ impl UnreadableFields {
 
     /// Returns a copy with additional unreadable fields.
     #[must_use]
-    pub fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
+    pub(crate) fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
         Self { values: self.values.and(paths), ..self.clone() }
     }
 
     /// Returns a copy that includes further decoding problems, such as those in `providerConfig`.
     #[must_use]
-    pub fn with(&self, problems: &[ShapeProblem]) -> Self {
+    pub(crate) fn with(&self, problems: &[ShapeProblem]) -> Self {
         self.and(
             problems
                 .iter()
@@ -82,24 +82,24 @@ impl UnreadableFields {
 
     /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
-    pub fn without(&self, dropped: &DroppedVersions) -> Self {
+    pub(crate) fn without(&self, dropped: &DroppedVersions) -> Self {
         Self { values: self.values.without(dropped), ..self.clone() }
     }
 
     /// The values that could not be read.
-    pub fn values(&self) -> impl Iterator<Item = &FieldPath> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = &FieldPath> {
         self.values.paths()
     }
 
     /// Whether everything could be read.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         !self.incomplete && self.values.is_empty()
     }
 
     /// Whether everything except labels, annotations and the metadata of SOPS is readable.
     #[must_use]
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         let is_annotation = |path: &FieldPath| {
             ["annotations", "labels"]
                 .into_iter()
@@ -115,7 +115,7 @@ impl UnreadableFields {
 
     /// Whether the list of worker pools or a pool name is unreadable.
     #[must_use]
-    pub fn hides_pools(&self) -> bool {
+    pub(crate) fn hides_pools(&self) -> bool {
         let names = |path: &FieldPath| {
             let below = path.after(["spec", "provider", "workers"]);
             below.is_some_and(|below| match below {
@@ -129,26 +129,26 @@ impl UnreadableFields {
 
     /// Whether parsing stopped inside the object.
     #[must_use]
-    pub fn is_incomplete(&self) -> bool {
+    pub(crate) fn is_incomplete(&self) -> bool {
         self.incomplete
     }
 
     /// Whether this field, an ancestor or a descendant is unreadable.
     #[must_use]
-    pub fn hides(&self, path: &FieldPath) -> bool {
+    pub(crate) fn hides(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
         self.values.covers(steps) || self.values.has_below(steps) || self.open.contains(path)
     }
 
     /// Whether this field or an ancestor is unreadable.
     #[must_use]
-    pub fn covers(&self, path: &FieldPath) -> bool {
+    pub(crate) fn covers(&self, path: &FieldPath) -> bool {
         self.incomplete || self.values.covers(path.steps())
     }
 
     /// Whether a list entry along the path has an unreadable `name` or `version`.
     #[must_use]
-    pub fn hides_name_of(&self, path: &FieldPath) -> bool {
+    pub(crate) fn hides_name_of(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
         // Filter first, so that paths are only built for the few affected entries.
         let is_unread = |index: &usize| {
@@ -167,13 +167,13 @@ impl UnreadableFields {
 
     /// The first of `paths` that is at least partly unreadable.
     #[must_use]
-    pub fn first(&self, mut paths: impl Iterator<Item = FieldPath>) -> Option<FieldPath> {
+    pub(crate) fn first(&self, mut paths: impl Iterator<Item = FieldPath>) -> Option<FieldPath> {
         if self.is_empty() { None } else { paths.find(|path| self.incomplete || self.hides(path)) }
     }
 
     /// Whether any of `paths` is at least partly unreadable.
     #[must_use]
-    pub fn hides_any(&self, paths: impl IntoIterator<Item = FieldPath>) -> bool {
+    pub(crate) fn hides_any(&self, paths: impl IntoIterator<Item = FieldPath>) -> bool {
         self.first(paths.into_iter()).is_some()
     }
 }
@@ -258,10 +258,6 @@ impl UnreadableFieldFinder<'_> {
         before(end).saturating_sub(before(start))
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ALL_UNREADABLE as EVERYTHING, UnreadableFields as Unread};
 
 #[cfg(test)]
 mod tests {

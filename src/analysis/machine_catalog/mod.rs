@@ -12,8 +12,8 @@ use std::cell::Cell;
 use std::io::{self, BufRead, BufReader, Read};
 
 use crate::analysis::landscape::export::decode::decode;
+use crate::base::encoding::decode_table;
 use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
-use crate::base::yaml::decode_text;
 
 const MAX_BYTES: usize = 1 << 30;
 const MAX_RECORD_BYTES: usize = 1 << 20;
@@ -46,8 +46,7 @@ pub(crate) fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCa
             if input.take(rows::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)? > rows::MAX_BYTES {
                 return Err(rows::report_excess());
             }
-            // Spreadsheets on Windows save CSV in a legacy encoding.
-            let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
+            let text = decode_table(&bytes);
             // Text that is pasted from a web page can have zero-width spaces.
             rows::read_rows(&text.replace('\u{200b}', ""), &mut collector)?;
         }

@@ -11,7 +11,7 @@ use crate::gardener::provider::{self, Provider};
 
 /// Explains why no provider image was found, as a clause.
 #[must_use]
-pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
+pub(crate) fn describe_lookup_failure(reason: &NoArtifact) -> String {
     match reason {
         NoArtifact::UnknownMachineType => "the profile has no such machine type".to_owned(),
         NoArtifact::Absent(AbsentEntry::Image) => {
@@ -58,14 +58,14 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
 }
 
 #[must_use]
-pub fn describe_unlisted(subject: &str) -> String {
+pub(crate) fn describe_unlisted(subject: &str) -> String {
     format!("`providerConfig` lists no provider image for {subject}")
 }
 
 /// Formats an image reference with its field names, such as `urn a:b:c:1`. Also used as a JSON
 /// value.
 #[must_use]
-pub fn format_reference(artifact: &Artifact<'_>) -> String {
+pub(crate) fn format_reference(artifact: &Artifact<'_>) -> String {
     let named: Vec<(&str, &str)> = artifact.names().collect();
     match &named[..] {
         [] => "an artifact without a name".to_owned(),
@@ -110,7 +110,7 @@ pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
 
 /// Explains why the provider images of a profile cannot be determined, if that is the case.
 #[must_use]
-pub fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<String> {
+pub(crate) fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<String> {
     if let Some(path) = unreadable_lookup_field(profile) {
         return Some(format!("cpcap could not read {path}, so the provider images are unknown"));
     }
@@ -126,7 +126,7 @@ pub fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<Str
 /// Returns the unreadable field that prevents provider image lookups, unless they would be
 /// impossible anyway.
 #[must_use]
-pub fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPath> {
+pub(crate) fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPath> {
     let supports_lookup = match &profile.artifacts {
         Some(artifacts) => artifacts.provider.lookup.is_known(),
         None => profile.profile.provider_type.is_empty(),
@@ -140,7 +140,7 @@ pub fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPa
 
 /// Explains why provider images cannot be looked up for this provider type.
 #[must_use]
-pub fn describe_unknown_provider(provider_type: &str) -> String {
+pub(crate) fn describe_unknown_provider(provider_type: &str) -> String {
     if provider::find(provider_type).is_some() {
         return "--provider-rules is off, so its `providerConfig` is not read".to_owned();
     }
@@ -164,7 +164,7 @@ pub fn describe_unknown_provider(provider_type: &str) -> String {
 
 /// Explains that this provider does not keep image references in the profile.
 #[must_use]
-pub fn describe_external_images(provider: &Provider) -> String {
+pub(crate) fn describe_external_images(provider: &Provider) -> String {
     format!(
         "{} profiles do not list provider images; these are defined in the cloud or in the \
          extension's configuration",
@@ -174,7 +174,7 @@ pub fn describe_external_images(provider: &Provider) -> String {
 
 /// Explains why `providerConfig` cannot be decoded, which makes every lookup fail.
 #[must_use]
-pub fn describe_decode_failure(reason: &Undecodable) -> String {
+pub(crate) fn describe_decode_failure(reason: &Undecodable) -> String {
     match reason {
         Undecodable::Kind => {
             "`providerConfig` has the wrong kind, so every image lookup fails".to_owned()
@@ -192,12 +192,3 @@ pub fn describe_decode_failure(reason: &Undecodable) -> String {
         }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    describe_decode_failure as undecodable, describe_external_images as elsewhere,
-    describe_lookup_failure as reason, describe_unavailable_lookup as unnamed,
-    describe_unknown_provider as unknown, describe_unlisted as names_none,
-    format_reference as name, unreadable_lookup_field as unread,
-};

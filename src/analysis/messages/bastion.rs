@@ -8,7 +8,7 @@ use crate::gardener::matching::{
 };
 
 #[must_use]
-pub fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
+pub(crate) fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
     let name = quoted(*machine.machine_type.name);
     machine.architecture.map_or_else(
         || format!("machine type {name}"),
@@ -18,7 +18,7 @@ pub fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
 
 /// Describes a selection criterion as a noun phrase.
 #[must_use]
-pub fn describe_criterion(criterion: BastionChoiceReason) -> &'static str {
+pub(crate) fn describe_criterion(criterion: BastionChoiceReason) -> &'static str {
     match criterion {
         BastionChoiceReason::Name => "the one set in `spec.bastion`",
         BastionChoiceReason::FirstUsable => "the first usable machine type",
@@ -30,7 +30,7 @@ pub fn describe_criterion(criterion: BastionChoiceReason) -> &'static str {
 
 /// Describes which smaller machine types would be selected instead, as a clause.
 #[must_use]
-pub fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> String {
+pub(crate) fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> String {
     if bastion.wanted.is_empty() {
         return "no version is explicitly classified as `supported`, so a machine type with fewer \
              CPUs would be selected regardless of its architecture"
@@ -45,7 +45,7 @@ pub fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> String {
 
 /// Explains why no bastion can be created, as a clause. Returns `None` if selection succeeds.
 #[must_use]
-pub fn describe_failure(
+pub(crate) fn describe_failure(
     matcher: &Matcher<'_, '_>,
     bastion: &BastionSelection<'_>,
     now: Time,
@@ -91,7 +91,7 @@ pub fn describe_failure(
 
 /// The reason why Gardener does not choose a version for a machine type.
 #[must_use]
-pub fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
+pub(crate) fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
     match reason {
         VersionExclusion::Classified(current) => {
             format!("it is {}, not supported", quoted(current.as_str()))
@@ -108,7 +108,7 @@ pub fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
 
 /// The reason why Gardener does not choose a machine type.
 #[must_use]
-pub fn describe_skipped_machine_type(reason: MachineExclusion) -> &'static str {
+pub(crate) fn describe_skipped_machine_type(reason: MachineExclusion) -> &'static str {
     match reason {
         MachineExclusion::Unusable => "it is not usable",
         MachineExclusion::NoArchitecture => "its architecture is unknown",
@@ -120,11 +120,3 @@ pub fn describe_skipped_machine_type(reason: MachineExclusion) -> &'static str {
         MachineExclusion::Replaced => "a later one has fewer CPUs",
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    describe_criterion as by, describe_failure as reason, describe_machine_type as machine_type,
-    describe_skipped_machine_type as passed, describe_skipped_version as unfit,
-    describe_smaller_candidates as wanted,
-};

@@ -1,8 +1,8 @@
 //! Message formatting shared by rules and command output: reasons, lists of names and counts.
 
 pub(crate) mod answers;
-pub mod artifacts;
-pub mod bastion;
+pub(crate) mod artifacts;
+pub(crate) mod bastion;
 pub(crate) mod codes;
 pub(crate) mod flavors;
 pub(crate) mod kubelets;

@@ -162,6 +162,7 @@ impl<'a> InputObject<'a> {
             kind: named(self.kind),
             namespace: named(self.namespace),
             name: named(self.name),
+            ..Subject::default()
         })
     }
 

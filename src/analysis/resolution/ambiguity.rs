@@ -3,10 +3,9 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::references::ProfileIndex;
-use crate::base::source::Sources;
 
 /// Different profiles with the same name, and the objects that could reference any of them.
 #[derive(Clone, Debug)]
@@ -19,7 +18,7 @@ pub struct Tie<'a> {
 
 /// All ambiguous references in a revision.
 #[derive(Debug, Default)]
-pub struct ProfileAmbiguities<'a> {
+pub(crate) struct ProfileAmbiguities<'a> {
     /// One entry per set of candidates.
     pub all: Vec<Tie<'a>>,
     /// Indices into `all`, by referencing object.
@@ -27,19 +26,6 @@ pub struct ProfileAmbiguities<'a> {
 }
 
 impl<'a> ProfileAmbiguities<'a> {
-    /// Finds the ambiguous references in the input and its context.
-    #[must_use]
-    pub fn new(
-        landscape: &'a Landscape<'a>,
-        context: &'a Landscape<'a>,
-        sources: &'a Sources,
-    ) -> Self {
-        let items: Vec<&'a DecodedObject<'a>> =
-            landscape.items.iter().chain(&context.items).collect();
-        let index = ProfileIndex::new(items.iter().copied(), sources);
-        Self::from_index(&items, &index)
-    }
-
     pub(crate) fn from_index(items: &[&'a DecodedObject<'a>], index: &ProfileIndex<'a>) -> Self {
         if !index.has_duplicate_names() {
             return Self::default();
@@ -88,13 +74,13 @@ impl<'a> ProfileAmbiguities<'a> {
 
     /// The ambiguity about an object's profile or that profile's parent, if any.
     #[must_use]
-    pub fn for_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+    pub(crate) fn for_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
         self.all.get(*self.by_user.get(&item.object_id())?)
     }
 
     /// The ambiguity in which `profile` is a candidate, if any.
     #[must_use]
-    pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+    pub(crate) fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
         let is_profile = |item: &&DecodedObject<'_>| item.object_id() == profile.object_id();
         self.all.iter().find(|tie| tie.profiles.iter().any(is_profile))
     }
@@ -103,18 +89,14 @@ impl<'a> ProfileAmbiguities<'a> {
 impl Tie<'_> {
     /// Whether any candidate or referencing object satisfies the predicate.
     #[must_use]
-    pub fn concerns(&self, predicate: impl Fn(&DecodedObject<'_>) -> bool) -> bool {
+    pub(crate) fn concerns(&self, predicate: impl Fn(&DecodedObject<'_>) -> bool) -> bool {
         self.profiles.iter().chain(&self.users).any(|item| predicate(item))
     }
 
     /// Whether all candidates are in the same file.
     #[must_use]
-    pub fn is_in_one_file(&self) -> bool {
+    pub(crate) fn is_in_one_file(&self) -> bool {
         let mut pair = self.profiles.windows(2);
         pair.all(|pair| pair[0].file == pair[1].file)
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ProfileAmbiguities as Ties;

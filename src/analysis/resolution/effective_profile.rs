@@ -94,7 +94,7 @@ impl<'a> ProfileObjects<'a> {
 }
 
 /// The profile fields that affect Shoots.
-pub const SHOOT_RELEVANT_FIELDS: &[&str] = &[
+pub(crate) const SHOOT_RELEVANT_FIELDS: &[&str] = &[
     "metadata.name",
     "metadata.namespace",
     "spec.controlPlane",
@@ -110,17 +110,18 @@ pub const SHOOT_RELEVANT_FIELDS: &[&str] = &[
 ];
 
 /// The fields that identify a profile. If they are unreadable, none of it can be used.
-pub const IDENTITY_FIELDS: &[&str] = &["metadata.name", "metadata.namespace", "spec.parent"];
+pub(crate) const IDENTITY_FIELDS: &[&str] = &["metadata.name", "metadata.namespace", "spec.parent"];
 
 /// The fields that determine a profile's image references.
-pub const IMAGE_REFERENCE_FIELDS: &[&str] = &["spec.type", "spec.regions", "spec.providerConfig"];
+pub(crate) const IMAGE_REFERENCE_FIELDS: &[&str] =
+    &["spec.type", "spec.regions", "spec.providerConfig"];
 
 /// The fields that a NamespacedCloudProfile inherits and cannot override.
 const INHERITED_FIELDS: &[&str] =
     &["spec.bastion", "spec.machineCapabilities", "spec.regions", "spec.type"];
 
 /// The Shoot fields that are resolved against the profile.
-pub const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
+pub(crate) const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
     "spec.cloudProfile",
     "spec.cloudProfileName",
     "spec.region",
@@ -132,7 +133,7 @@ pub const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
 
 /// The first unreadable field of an object that affects Shoot validation.
 #[must_use]
-pub fn first_unreadable_field(item: &DecodedObject<'_>) -> Option<FieldPath> {
+pub(crate) fn first_unreadable_field(item: &DecodedObject<'_>) -> Option<FieldPath> {
     let paths = relevant_fields(item).iter().copied().map(FieldPath::from);
     item.unread.first(paths)
 }
@@ -148,7 +149,7 @@ pub(crate) fn relevant_fields(item: &DecodedObject<'_>) -> &'static [&'static st
 /// The first of `paths` that is unreadable or may be truncated. A field that ends before a syntax
 /// error is complete, but an absent field may appear after the error.
 #[must_use]
-pub fn first_incomplete_field(
+pub(crate) fn first_incomplete_field(
     item: &DecodedObject<'_>,
     unread: &UnreadableFields,
     paths: &[&'static str],
@@ -273,7 +274,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The merged spec before defaulting.
     #[must_use]
-    pub fn written(&self, parents: &ParentIndex<'a>, sources: &Sources) -> CloudProfile<'a> {
+    pub(crate) fn written(&self, parents: &ParentIndex<'a>, sources: &Sources) -> CloudProfile<'a> {
         let item = self.item;
         match &item.body {
             ObjectSpec::CloudProfile(written) => {
@@ -307,7 +308,10 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
-    pub fn unread(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+    pub(crate) fn unread(
+        &self,
+        paths: &[&'static str],
+    ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
         self.objects().find_unreadable(paths)
     }
 
@@ -320,7 +324,10 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The first of `paths` that is unreadable or may be truncated in the profile or its parent.
     #[must_use]
-    pub fn unsettled(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+    pub(crate) fn unsettled(
+        &self,
+        paths: &[&'static str],
+    ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
         std::iter::once(self.item)
             .chain(self.parent)
             .find_map(|item| Some((item, first_incomplete_field(item, &item.unread, paths)?)))
@@ -328,7 +335,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The distinct region names.
     #[must_use]
-    pub fn regions(&self) -> Vec<&'a str> {
+    pub(crate) fn regions(&self) -> Vec<&'a str> {
         let mut regions = Vec::new();
         for region in self.profile.regions.iter() {
             if !regions.contains(&*region.name) {
@@ -349,7 +356,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The image lookup index, if `providerConfig` is readable and the extension can decode it.
     #[must_use]
-    pub fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
+    pub(crate) fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
         let artifacts = self.artifacts.as_ref()?;
         if !self.has_decoded_artifacts() {
             return None;
@@ -364,7 +371,7 @@ impl<'a> EffectiveProfile<'a> {
     /// The image lookup index, if `providerConfig` is readable and the provider's lookup is
     /// modelled.
     #[must_use]
-    pub fn catalog(&self) -> Option<Catalog<'_, 'a>> {
+    pub(crate) fn catalog(&self) -> Option<Catalog<'_, 'a>> {
         let is_known =
             |artifacts: &&ProfileImageReferences<'a>| artifacts.provider.lookup.is_known();
         let known = self.read_artifacts().filter(is_known)?;
@@ -393,7 +400,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The input of the provider's Shoot webhook, if the provider is supported.
     #[must_use]
-    pub fn terms(&self) -> Option<WebhookProfile<'_, 'a>> {
+    pub(crate) fn terms(&self) -> Option<WebhookProfile<'_, 'a>> {
         let artifacts = self.artifacts.as_ref()?;
         let is_known =
             artifacts.undecodable.is_none() && self.unread(&["spec.providerConfig"]).is_none();
@@ -407,7 +414,7 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Adds the capability definitions of enabled preview features.
-    pub fn add(&mut self, preview: Preview) {
+    pub(crate) fn add(&mut self, preview: Preview) {
         if preview.worker_capabilities {
             worker::add_to(&mut self.profile);
         }
@@ -415,7 +422,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// Builds the matcher for image and machine type compatibility.
     #[must_use]
-    pub fn matcher(&self, preview: Preview) -> Matcher<'_, 'a> {
+    pub(crate) fn matcher(&self, preview: Preview) -> Matcher<'_, 'a> {
         if preview.worker_capabilities {
             Matcher::with_workers(&self.profile)
         } else {
@@ -434,7 +441,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The profile's kind and name, and the CloudProfile that it derives from.
     #[must_use]
-    pub fn identity(&self) -> CatalogIdentity<'a> {
+    pub(crate) fn identity(&self) -> CatalogIdentity<'a> {
         let name = self.name();
         CatalogIdentity {
             kind: name.kind,
@@ -451,7 +458,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The path of the spec that Shoots use.
     #[must_use]
-    pub fn root(&self) -> &'static str {
+    pub(crate) fn root(&self) -> &'static str {
         if self.parent.is_some() { "status.cloudProfileSpec" } else { "spec" }
     }
 }
@@ -465,7 +472,7 @@ impl Default for ProfileName<'_> {
 impl ProfileName<'_> {
     /// `garden-x/name`, or `name` without a namespace.
     #[must_use]
-    pub fn qualified(&self) -> String {
+    pub(crate) fn qualified(&self) -> String {
         qualified_name(self.namespace, self.name)
     }
 }
@@ -495,12 +502,3 @@ impl fmt::Display for MissingParent<'_> {
         )
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    EffectiveProfile as Usable, IDENTITY_FIELDS as NAMING, IMAGE_REFERENCE_FIELDS as ARTIFACTS,
-    MissingParent as NoParent, PROFILE_DEPENDENT_FIELDS as OF_SHOOTS,
-    SHOOT_RELEVANT_FIELDS as DECISIVE, first_incomplete_field as unsettled,
-    first_unreadable_field as first_unread,
-};

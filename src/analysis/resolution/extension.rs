@@ -46,7 +46,11 @@ impl<'a> ProfileExtension<'a> {
 
     /// Decodes the `providerConfig` of the object at a cursor, keeping the cursor's span marks.
     #[must_use]
-    pub fn at(object: Cursor<'a>, profile_type: &str, rules: &ProviderRules) -> Option<Self> {
+    pub(crate) fn at(
+        object: Cursor<'a>,
+        profile_type: &str,
+        rules: &ProviderRules,
+    ) -> Option<Self> {
         let provider = provider::find(rules.of(profile_type)?)?;
         let in_deletion = object.field("metadata").field("deletionTimestamp").is_set();
         Some(Self { provider, part: ProviderConfigSection::at(object, provider), in_deletion })
@@ -65,7 +69,7 @@ impl<'a> ProfileExtension<'a> {
     /// The `providerConfig`, except for a NamespacedCloudProfile being deleted, which extensions
     /// skip.
     #[must_use]
-    pub fn decoded(&self, item: &DecodedObject<'_>) -> Option<&ProviderConfigSection<'a>> {
+    pub(crate) fn decoded(&self, item: &DecodedObject<'_>) -> Option<&ProviderConfigSection<'a>> {
         let accepted =
             self.in_deletion && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
         if accepted { None } else { self.part.as_ref() }
@@ -73,20 +77,24 @@ impl<'a> ProfileExtension<'a> {
 
     /// The error that a webhook gets when decoding `providerConfig`, if any.
     #[must_use]
-    pub fn undecodable(&self, webhook: Webhook) -> Option<Undecodable> {
+    pub(crate) fn undecodable(&self, webhook: Webhook) -> Option<Undecodable> {
         self.part.as_ref()?.undecodable(webhook)
     }
 
     /// Whether `providerConfig` is of a different type altogether and cannot be validated.
     #[must_use]
-    pub fn is_foreign(&self) -> bool {
+    pub(crate) fn is_foreign(&self) -> bool {
         self.part.as_ref().is_some_and(ProviderConfigSection::is_foreign)
     }
 
     /// The admission stage that rejects an undecodable `providerConfig`, if any. Set `header` for
     /// errors in `apiVersion` or `kind`, which only validating webhooks require.
     #[must_use]
-    pub fn stage_of_decoding(&self, item: &DecodedObject<'_>, header: bool) -> Option<Stage> {
+    pub(crate) fn stage_of_decoding(
+        &self,
+        item: &DecodedObject<'_>,
+        header: bool,
+    ) -> Option<Stage> {
         // No recorded response shows a mutating webhook rejecting a NamespacedCloudProfile.
         let mutates = self.provider.derive.is_some()
             && !self.in_deletion
@@ -121,7 +129,7 @@ impl<'a> ProfileExtension<'a> {
 
     /// The spec of a NamespacedCloudProfile after the mutating webhook, if there is one.
     #[must_use]
-    pub fn spec_of_child(
+    pub(crate) fn spec_of_child(
         extension: Option<&Self>,
         child: &NamespacedCloudProfile<'a>,
         vocabulary: &Vocabulary<'_>,
@@ -136,7 +144,7 @@ impl<'a> ProfileExtension<'a> {
 
 /// Whether a field is the last one before a syntax error, so that it may be truncated.
 #[must_use]
-pub fn may_be_truncated(item: &DecodedObject<'_>, path: &str) -> bool {
+pub(crate) fn may_be_truncated(item: &DecodedObject<'_>, path: &str) -> bool {
     let tree = &item.document.tree;
     let mut id = item.object.node;
     let mut is_last = |key: &str| {
@@ -152,7 +160,7 @@ pub fn may_be_truncated(item: &DecodedObject<'_>, path: &str) -> bool {
 /// The unreadable fields of a profile, including flavors derived from an unreadable
 /// `providerConfig`.
 #[must_use]
-pub fn unreadable_profile_fields(
+pub(crate) fn unreadable_profile_fields(
     item: &DecodedObject<'_>,
     extension: Option<&ProfileExtension<'_>>,
 ) -> UnreadableFields {
@@ -270,10 +278,3 @@ impl<'a> ProfileImageReferences<'a> {
         Catalog::new(self.provider, profile, &self.config)
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ProfileExtension as Provided, ProfileImageReferences as Artifacts,
-    may_be_truncated as may_go_on, unreadable_profile_fields as unread,
-};

@@ -43,7 +43,7 @@ impl<'a> ParentProfile<'a> {
 
     /// The parent's unreadable fields.
     #[must_use]
-    pub fn unread(&self) -> UnreadableFields {
+    pub(crate) fn unread(&self) -> UnreadableFields {
         extension::unreadable_profile_fields(self.item, self.provided.as_ref())
     }
 
@@ -135,7 +135,7 @@ impl<'a> ParentIndex<'a> {
     /// Decodes a profile's `providerConfig` if the provider is supported. A child uses its parent's
     /// provider.
     #[must_use]
-    pub fn provided(
+    pub(crate) fn provided(
         &self,
         item: &'a DecodedObject<'a>,
         sources: &Sources,
@@ -153,7 +153,7 @@ impl<'a> ParentIndex<'a> {
 
     /// The first CloudProfile with each name, for suggesting corrections.
     #[must_use]
-    pub fn profiles(&self) -> &BTreeMap<&'a str, &'a DecodedObject<'a>> {
+    pub(crate) fn profiles(&self) -> &BTreeMap<&'a str, &'a DecodedObject<'a>> {
         &self.profiles
     }
 
@@ -262,7 +262,7 @@ impl<'a> DefaultedChild<'a> {
     /// Prepares a profile for the configured operation. Also returns the stored spec `old`,
     /// defaulted.
     #[must_use]
-    pub fn for_run(
+    pub(crate) fn for_run(
         profile: CloudProfile<'a>,
         old: Option<&CloudProfile<'a>>,
         settings: &Settings,
@@ -305,10 +305,3 @@ impl<'a> MergedChild<'a> {
         Self { uniform, merged }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DefaultedChild as Prepared, MergedChild as Together, ParentIndex as Parents,
-    ParentMatch as Found, ParentProfile as Parent, as_namespaced as namespaced,
-};

@@ -1,14 +1,9 @@
 //! Per-profile data that all its Shoots share: image compatibility, maintenance targets, admission
 //! lookups and image references.
 
-use std::collections::BTreeMap;
-
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::ambiguity::{ProfileAmbiguities, Tie};
-use crate::analysis::resolution::effective_profile::{
-    EffectiveProfile, MissingParent, SHOOT_RELEVANT_FIELDS, first_unreadable_field,
-};
-use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
+use crate::analysis::resolution::ambiguity::Tie;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
 use crate::base::config::Gates;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
@@ -92,44 +87,9 @@ pub enum UnresolvedShoot<'a> {
 }
 
 impl<'v> PreparedProfile<'v> {
-    /// Looks up a Shoot's profile, which may be partly unreadable.
-    ///
-    /// # Errors
-    /// Fails if the Shoot is unreadable, or its profile is missing or ambiguous.
-    pub fn of<'p>(
-        item: &'v DecodedObject<'v>,
-        (profiles, ties): (&ShootProfiles<'v>, &'v ProfileAmbiguities<'v>),
-        prepared: &'p BTreeMap<usize, Self>,
-    ) -> Result<&'p Self, UnresolvedShoot<'v>> {
-        if let Some(path) = first_unreadable_field(item) {
-            return Err(UnresolvedShoot::Unread(item, path));
-        }
-        if let Some(tie) = ties.for_user(item) {
-            return Err(UnresolvedShoot::Tied(tie));
-        }
-        match profiles.of(item) {
-            Some((_, Err(orphan))) => Err(UnresolvedShoot::NoParent(*orphan)),
-            Some((index, Ok(_))) => prepared.get(&index).ok_or(UnresolvedShoot::NoProfile(item)),
-            None => Err(UnresolvedShoot::NoProfile(item)),
-        }
-    }
-
-    /// Looks up a Shoot's profile and requires all fields that affect Shoots to be readable.
-    ///
-    /// # Errors
-    /// Fails if the Shoot or profile is unreadable, or the profile is missing or ambiguous.
-    pub fn whole_of<'p>(
-        item: &'v DecodedObject<'v>,
-        references: (&ShootProfiles<'v>, &'v ProfileAmbiguities<'v>),
-        prepared: &'p BTreeMap<usize, Self>,
-    ) -> Result<&'p Self, UnresolvedShoot<'v>> {
-        let profile = Self::of(item, references, prepared)?;
-        profile.unread(SHOOT_RELEVANT_FIELDS).map_or(Ok(profile), Err)
-    }
-
     /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
-    pub fn unread(&self, paths: &[&'static str]) -> Option<UnresolvedShoot<'v>> {
+    pub(crate) fn unread(&self, paths: &[&'static str]) -> Option<UnresolvedShoot<'v>> {
         let (item, path) = self.usable.unread(paths)?;
         Some(UnresolvedShoot::Unread(item, path))
     }
@@ -145,15 +105,6 @@ impl<'v> PreparedProfile<'v> {
         }
     }
 
-    /// Prepares every referenced profile.
-    #[must_use]
-    pub fn all(matchers: &'v ProfileMatchers<'v, 'v>, now: Time) -> BTreeMap<usize, Self> {
-        matchers
-            .iter()
-            .map(|(index, (profile, matcher))| (*index, Self::new(profile, matcher, now)))
-            .collect()
-    }
-
     /// Applies the defaults that the API server sets when it stores a Shoot.
     #[must_use]
     pub fn stored(&self, shoot: &Shoot<'v>) -> AdmittedShoot<'v> {
@@ -163,13 +114,14 @@ impl<'v> PreparedProfile<'v> {
     /// Runs defaulting and admission on a Shoot. Set `create` if it is known to be new. A Shoot
     /// `in_deletion` is validated as an unchanged update.
     #[must_use]
-    pub fn admit(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> AdmittedShoot<'v> {
+    pub(crate) fn admit(
+        &self,
+        shoot: &Shoot<'v>,
+        create: bool,
+        in_deletion: bool,
+    ) -> AdmittedShoot<'v> {
         let profile = ProfileAvailability::Offer(&self.offer);
         let old = (in_deletion && !create).then_some((shoot, profile));
         admit_shoot(shoot, ShootRequest { profile, old, create, gates: Gates::default() })
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{PreparedProfile as Prepared, UnresolvedShoot as Unanswered};

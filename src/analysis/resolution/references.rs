@@ -9,7 +9,7 @@ use crate::base::source::{FileId, Sources};
 
 /// An index of profiles by kind, namespace and name.
 #[derive(Clone, Debug)]
-pub struct ProfileIndex<'a> {
+pub(crate) struct ProfileIndex<'a> {
     sources: &'a Sources,
     by_name: HashMap<(ObjectKind, &'a str, &'a str), Vec<IndexedProfile>>,
 }
@@ -24,7 +24,10 @@ struct IndexedProfile {
 impl<'a> ProfileIndex<'a> {
     /// Indexes the profiles in `items`. Lookups return positions in that sequence.
     #[must_use]
-    pub fn new(items: impl Iterator<Item = &'a DecodedObject<'a>>, sources: &'a Sources) -> Self {
+    pub(crate) fn new(
+        items: impl Iterator<Item = &'a DecodedObject<'a>>,
+        sources: &'a Sources,
+    ) -> Self {
         let mut by_name: HashMap<_, Vec<IndexedProfile>> = HashMap::new();
         for (position, item) in items.enumerate() {
             let key @ (kind, _, name) = item.key();
@@ -44,26 +47,26 @@ impl<'a> ProfileIndex<'a> {
 
     /// Whether any two profiles share a name.
     #[must_use]
-    pub fn has_duplicate_names(&self) -> bool {
+    pub(crate) fn has_duplicate_names(&self) -> bool {
         self.by_name.values().any(|profiles| profiles.len() > 1)
     }
 
     /// The position of the nearest profile that matches an object's reference.
     #[must_use]
-    pub fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
+    pub(crate) fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
         self.find_nearest_profile(item).map(|nearest| nearest.best.position)
     }
 
     /// Whether several matching profiles are equally near.
     #[must_use]
-    pub fn is_tied(&self, item: &DecodedObject<'a>) -> bool {
+    pub(crate) fn is_tied(&self, item: &DecodedObject<'a>) -> bool {
         let nearest = self.find_nearest_profile(item);
         nearest.is_some_and(|nearest| !nearest.tied.is_empty())
     }
 
     /// The positions of all equally near matches.
     #[must_use]
-    pub fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
+    pub(crate) fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let nearest = self.find_nearest_profile(item).into_iter();
         let profiles =
             nearest.flat_map(|nearest| std::iter::once(nearest.best).chain(nearest.tied));
@@ -78,7 +81,7 @@ impl<'a> ProfileIndex<'a> {
     }
 
     /// The positions of all matches at any distance. Empty unless there are several.
-    pub fn candidates_with_same_name(
+    pub(crate) fn candidates_with_same_name(
         &self,
         item: &DecodedObject<'a>,
     ) -> impl Iterator<Item = usize> {
@@ -110,14 +113,18 @@ impl<'a> ProfileIndex<'a> {
 
 /// The file in `candidates` that is nearest to `from`, and so in its landscape. The first wins a tie.
 #[must_use]
-pub fn nearest_file(from: FileId, candidates: &[FileId], sources: &Sources) -> Option<FileId> {
+pub(crate) fn nearest_file(
+    from: FileId,
+    candidates: &[FileId],
+    sources: &Sources,
+) -> Option<FileId> {
     find_nearest(from, candidates, |file| *file, sources).map(|nearest| *nearest.best)
 }
 
 /// Whether a profile's landscape has any Shoots, regardless of which profile they use. Shoots with
 /// a missing profile do not count: they suggest that the input is incomplete.
 #[must_use]
-pub fn has_shoots<'a>(
+pub(crate) fn has_shoots<'a>(
     profile: &DecodedObject<'a>,
     items: &[&'a DecodedObject<'a>],
     index: &ProfileIndex<'a>,
@@ -130,7 +137,7 @@ pub fn has_shoots<'a>(
 }
 
 /// The Shoots in a profile's landscape: those that are not nearer to another profile with its name.
-pub fn shoots_near<'i, 'a>(
+pub(crate) fn shoots_near<'i, 'a>(
     profile: &'i DecodedObject<'a>,
     items: &'i [&'a DecodedObject<'a>],
     sources: &'i Sources,
@@ -149,7 +156,7 @@ pub fn shoots_near<'i, 'a>(
 
 /// Whether a Shoot refers to a profile by its kind and name.
 #[must_use]
-pub fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>) -> bool {
+pub(crate) fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>) -> bool {
     let ObjectSpec::Shoot(reference) = &shoot.body else {
         return false;
     };
@@ -160,7 +167,3 @@ pub fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>)
             && (!kind.namespaced() || *shoot.object.meta.namespace == namespace)
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ProfileIndex as Profiles, refers_to_profile as refers};

@@ -20,6 +20,7 @@ use crate::gardener::provider::part::Webhook;
 
 /// A NamespacedCloudProfile and its merged spec.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct RenderedProfile<'p, 'a> {
     /// The decoded object.
     pub item: &'a DecodedObject<'a>,
@@ -239,7 +240,7 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
 
     /// The differences between the merged spec and the parent.
     #[must_use]
-    pub fn changes(&self) -> ProfileOverrides {
+    pub(crate) fn changes(&self) -> ProfileOverrides {
         let alone =
             merge::render_alone(&merge::alone(&self.parent.profile), self.parent.item.raw());
         let kubernetes =
@@ -291,10 +292,3 @@ fn merge_provider_config(
     }
     (ProviderConfigMerge::Merged { versions }, json)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ProviderConfigMerge as ProviderPart, RenderError as Failure, RenderShape as Shape,
-    RenderedProfile as Rendered,
-};

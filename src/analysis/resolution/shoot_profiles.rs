@@ -3,13 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
-use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::resolution::references::ProfileIndex;
 use crate::base::config::Preview;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
 use crate::gardener::matching::Matcher;
 
 /// Maps Shoots to their effective profiles.
@@ -23,32 +21,13 @@ pub struct ShootProfiles<'a> {
 }
 
 /// Effective profiles and their compatibility matchers, by profile index.
-pub type ProfileMatchers<'r, 'a> = BTreeMap<usize, (&'r EffectiveProfile<'a>, Matcher<'r, 'a>)>;
+pub(crate) type ProfileMatchers<'r, 'a> =
+    BTreeMap<usize, (&'r EffectiveProfile<'a>, Matcher<'r, 'a>)>;
 
 /// An effective profile that is shared with the snapshot's cache.
 pub(crate) type SharedProfile<'a> = Arc<Result<EffectiveProfile<'a>, MissingParent<'a>>>;
 
 impl<'a> ShootProfiles<'a> {
-    /// Resolves the profiles of the Shoots in `landscape` and of the `stored` Shoots they replace.
-    #[must_use]
-    pub fn new(
-        landscape: &'a Landscape<'a>,
-        context: &'a Landscape<'a>,
-        stored: &'a Landscape<'a>,
-        parents: &ParentIndex<'a>,
-        sources: &'a Sources,
-    ) -> Self {
-        let items: Vec<&'a DecodedObject<'a>> =
-            landscape.items.iter().chain(&context.items).collect();
-        let index = ProfileIndex::new(items.iter().copied(), sources);
-        let mut users = landscape.all();
-        users.extend(&stored.items);
-        let effective = |item: &'a DecodedObject<'a>| {
-            EffectiveProfile::new(item, parents, sources).map(Arc::new)
-        };
-        Self::build(items, index, &users, effective)
-    }
-
     pub(crate) fn build(
         items: Vec<&'a DecodedObject<'a>>,
         index: ProfileIndex<'a>,
@@ -77,19 +56,8 @@ impl<'a> ShootProfiles<'a> {
         Self { items, index, profiles, named }
     }
 
-    /// Adds the capability definitions of enabled preview features.
-    #[must_use]
-    pub fn with(mut self, preview: Preview) -> Self {
-        self.profiles
-            .values_mut()
-            .filter_map(Arc::get_mut)
-            .flatten()
-            .for_each(|profile| profile.add(preview));
-        self
-    }
-
     /// The profiles with their indices.
-    pub fn profiles(&self) -> impl Iterator<Item = (usize, &EffectiveProfile<'a>)> {
+    pub(crate) fn profiles(&self) -> impl Iterator<Item = (usize, &EffectiveProfile<'a>)> {
         self.profiles
             .iter()
             .filter_map(|(position, profile)| Some((*position, Result::as_ref(profile).ok()?)))
@@ -97,7 +65,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// Builds a matcher for each profile.
     #[must_use]
-    pub fn matchers(&self, preview: Preview) -> ProfileMatchers<'_, 'a> {
+    pub(crate) fn matchers(&self, preview: Preview) -> ProfileMatchers<'_, 'a> {
         self.profiles()
             .map(|(position, profile)| (position, (profile, profile.matcher(preview))))
             .collect()
@@ -105,7 +73,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// A Shoot's profile and its index, or `None` if it is not in the input.
     #[must_use]
-    pub fn of(
+    pub(crate) fn of(
         &self,
         shoot: &DecodedObject<'a>,
     ) -> Option<(usize, &Result<EffectiveProfile<'a>, MissingParent<'a>>)> {
@@ -120,7 +88,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// Finds a profile by kind and name in any namespace.
     #[must_use]
-    pub fn anywhere(&self, kind: ObjectKind, name: &str) -> Option<&'a DecodedObject<'a>> {
+    pub(crate) fn anywhere(&self, kind: ObjectKind, name: &str) -> Option<&'a DecodedObject<'a>> {
         self.named
             .range((kind, name, "")..)
             .next()
@@ -130,7 +98,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// The first profile with this kind and name that is visible from `namespace`.
     #[must_use]
-    pub fn named(
+    pub(crate) fn named(
         &self,
         kind: ObjectKind,
         name: &str,
@@ -147,7 +115,7 @@ impl<'a> ShootProfiles<'a> {
     }
 
     /// The names of the profiles of a kind that are visible from `namespace`.
-    pub fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
         let by_kind = self
             .named
             .range((kind, "", "")..)
@@ -158,12 +126,12 @@ impl<'a> ShootProfiles<'a> {
 
     /// Whether several profiles that match a Shoot's reference are equally near.
     #[must_use]
-    pub fn is_tied(&self, shoot: &DecodedObject<'a>) -> bool {
+    pub(crate) fn is_tied(&self, shoot: &DecodedObject<'a>) -> bool {
         self.index.is_tied(shoot)
     }
 
     /// All profiles that match a Shoot's reference. Empty unless there are several.
-    pub fn candidates_with_same_name(
+    pub(crate) fn candidates_with_same_name(
         &self,
         shoot: &DecodedObject<'a>,
     ) -> impl Iterator<Item = &'a DecodedObject<'a>> {
@@ -172,7 +140,3 @@ impl<'a> ShootProfiles<'a> {
             .filter_map(|position| self.items.get(position).copied())
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ProfileMatchers as Matchers, ShootProfiles as Referred};

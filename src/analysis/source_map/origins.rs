@@ -94,21 +94,6 @@ impl<'c, 's> OriginSearch<'c, 's> {
         }
     }
 
-    /// Returns the origin that fits better than any other. Stored fingerprints depend on the result.
-    pub(super) fn find_best_fit(&self, value: &RenderedValue<'_>) -> Option<Place> {
-        let mut origins = self.list_origins(value);
-        let is_distinctive = origins.len() == 1 && value.text.len() >= MIN_DISTINCTIVE_LENGTH;
-        origins.retain(|origin| {
-            !origin.fit.is_in_other_item && (origin.has_same_key || is_distinctive)
-        });
-        // A patch repeats the keys of its base.
-        if !value.is_key {
-            let best = origins.iter().map(|origin| origin.score()).max()?;
-            origins.retain(|origin| origin.score() == best);
-        }
-        (origins.len() == 1).then(|| origins[0].place)
-    }
-
     /// Returns the most likely origin. If the change edits the value, that is on a changed line.
     pub(super) fn find_likely(&self, value: &RenderedValue<'_>, is_edited: bool) -> Option<Guess> {
         let is_distinctive = value.text.len() >= MIN_DISTINCTIVE_LENGTH;

@@ -6,7 +6,6 @@ use super::quoting::{explain_quotes, find_expression};
 use super::{Reach, SourceMap};
 use crate::base::finding::{Finding, Fix, Label};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::secrets::LocatedValue;
 use crate::base::source::{FileId, Place, Span};
 
@@ -22,7 +21,7 @@ pub(super) struct FindingOrigin {
 
 impl SourceMap<'_> {
     /// Like [`Self::relocate_finding`]. The summary has no position, and so says nothing about a guess.
-    pub(crate) fn relocate(&self, finding: &mut Reported) {
+    pub(crate) fn relocate(&self, finding: &mut Finding) {
         if self.move_to_origin(finding) {
             finding.set_message(finding.to_message().append(GUESSED_LINE));
         }
@@ -186,22 +185,9 @@ impl SourceMap<'_> {
         self.sources.change_of(place.file).is_some()
             && (lines.touches(place.span) || lines.follows_deletion(place.span))
     }
-
-    /// Returns the file under which code scanning knows a finding of `lint`, wherever it is shown.
-    pub(crate) fn find_fingerprint_file(&self, place: Place) -> FileId {
-        if let Some(outer) = self.unwrap_inline(place) {
-            return self.find_fingerprint_file(outer);
-        }
-        if self.sources.get(place.file).embedding.is_some() {
-            return place.file;
-        }
-        self.search(place, place.file, |search, path| search.find_best_fit(path.last()?))
-            .unwrap_or(place)
-            .file
-    }
 }
 
-/// Only the findings of rules have an anchor. The description of a clean change is worth no render.
+/// Only the findings of rules have an anchor. Other findings describe a change, and are located without an extra render.
 fn is_from_rule(finding: &Finding) -> bool {
     !finding.anchor.is_empty()
 }

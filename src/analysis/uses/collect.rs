@@ -21,7 +21,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::gardener::merge::says_more_than_a_date;
+use crate::gardener::merge::replaces_parent_version;
 
 /// Collects the users of each profile entry. `context` supplies additional profiles and users.
 ///
@@ -60,7 +60,7 @@ pub fn collect<'a>(
 
 /// Like [`collect`], but resolves version prefixes as the API server would at `now`.
 #[must_use]
-pub fn collect_in_full<'a>(
+pub(crate) fn collect_in_full<'a>(
     selected: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     sources: &'a Sources,
@@ -72,14 +72,14 @@ pub fn collect_in_full<'a>(
 
 impl<'a> Snapshot<'a> {
     /// The definite and possible users of all entries. Version prefixes are resolved as of `now`.
-    pub fn uses(&self, now: Time) -> UsageIndex<'a> {
+    pub(crate) fn uses(&self, now: Time) -> UsageIndex<'a> {
         let mut uses = UsageCollector::resolving_prefixes(self, now).finish();
         uses.mark_orphaned_users(self.sources);
         uses
     }
 
     /// The users of all entries, without resolving version prefixes.
-    pub fn uses_as_written(&self) -> UsageIndex<'a> {
+    pub(crate) fn uses_as_written(&self) -> UsageIndex<'a> {
         UsageCollector::new(self, None).finish()
     }
 
@@ -485,7 +485,7 @@ fn record_overrides<'a>(
         let key = EntryKey::named(EntryKind::MachineImage, *image.name);
         uses.push((key, relation));
         for version in image.versions.iter() {
-            let relation = if says_more_than_a_date(version) {
+            let relation = if replaces_parent_version(version) {
                 OverrideKind::Replaces
             } else {
                 OverrideKind::Adjusts

@@ -4,27 +4,15 @@ use std::collections::HashMap;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::base::config::ProviderRules;
-use crate::base::source::Sources;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 
 /// The Shoots that reference each profile.
 #[derive(Debug, Default)]
-pub struct ShootsByProfile<'a> {
+pub(crate) struct ShootsByProfile<'a> {
     shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>>,
 }
 
 impl<'a> ShootsByProfile<'a> {
-    /// Groups the Shoots of the input and its context.
-    #[must_use]
-    pub fn new(
-        landscape: &'a Landscape<'a>,
-        context: &'a Landscape<'a>,
-        sources: &'a Sources,
-    ) -> Self {
-        Self::from_snapshot(&Snapshot::new(landscape, context, sources, &ProviderRules::Off))
-    }
-
     pub(crate) fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
         let mut shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = HashMap::new();
         let objects = snapshot.objects();
@@ -38,11 +26,7 @@ impl<'a> ShootsByProfile<'a> {
 
     /// The Shoots that reference `profile` directly, in input order.
     #[must_use]
-    pub fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
+    pub(crate) fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
         self.shoots.get(&profile.object_id()).map_or(&[], Vec::as_slice)
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ShootsByProfile as Dependents;

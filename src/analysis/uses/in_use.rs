@@ -201,7 +201,7 @@ pub(crate) fn unavailable_version_conflicts<'a>(
 /// Whether an update must be checked against Shoots: it removes a version, changes the node limit,
 /// or removes a machine type from a profile with capability definitions.
 #[must_use]
-pub fn depends_on_shoots(
+pub(crate) fn depends_on_shoots(
     old: &CloudProfile<'_>,
     new: &CloudProfile<'_>,
     has_capabilities: bool,
@@ -257,7 +257,7 @@ struct RemovalFilter<'g> {
 
 /// The versions that an update removes, with their locations in the stored object.
 #[derive(Debug)]
-pub struct RemovedVersions<'a> {
+pub(crate) struct RemovedVersions<'a> {
     /// The Kubernetes versions.
     pub kubernetes: BTreeMap<&'a str, Span>,
     /// The image versions, by image name and version.
@@ -267,7 +267,7 @@ pub struct RemovedVersions<'a> {
 impl<'a> RemovedVersions<'a> {
     /// Finds the removed versions, except previews, which are never selected by default.
     #[must_use]
-    pub fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
+    pub(crate) fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
         let change = EntryChanges::new(old, new, false);
         let mut kubernetes = change.kubernetes;
         let mut images = change.versions;
@@ -289,7 +289,7 @@ impl<'a> RemovedVersions<'a> {
 /// Whether a pool with a partial or omitted image version may have been defaulted to this one. A
 /// version that the profile `lists` verbatim is not a prefix.
 #[must_use]
-pub fn may_run_image(
+pub(crate) fn may_run_image(
     worker: &Worker<'_>,
     (image, version): (&str, &str),
     lists: impl Fn(&str, &str) -> bool,
@@ -305,13 +305,13 @@ pub fn may_run_image(
 /// Whether a Shoot's control plane may have been defaulted to this version. The API server's in-use
 /// check ignores worker pool versions (`docs/gardener/changes.md#in-use`).
 #[must_use]
-pub fn may_have_kubernetes(shoot: &Shoot<'_>, version: &str) -> bool {
+pub(crate) fn may_have_kubernetes(shoot: &Shoot<'_>, version: &str) -> bool {
     may_complete_to(*shoot.kubernetes_version, version)
 }
 
 /// Whether the control plane or a worker pool may have been defaulted to this version.
 #[must_use]
-pub fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
+pub(crate) fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
     let pool_versions = shoot.workers.iter().filter_map(Worker::kubernetes_version);
     let mut pool_versions = pool_versions.filter(|written| !written.is_empty());
     may_have_kubernetes(shoot, version)
@@ -334,7 +334,7 @@ pub(super) fn may_complete_to(written: &str, version: &str) -> bool {
 
 /// Whether a Shoot and its pools specify all versions in full, which is the common case.
 #[must_use]
-pub fn has_full_versions(shoot: &Shoot<'_>) -> bool {
+pub(crate) fn has_full_versions(shoot: &Shoot<'_>) -> bool {
     let has_image = |worker: &Worker<'_>| {
         let version = worker.image.and_then(|image| *image.version);
         version.is_some_and(|version| !is_completed(version))
@@ -615,12 +615,3 @@ fn written_capabilities<'a>(
         .flat_map(|flavor| &flavor.capabilities)
         .chain(types.iter().flat_map(|entry| entry.capabilities.iter()))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ConflictingChange as What, RemovedVersions as Gone, UsageConflict as InUse,
-    cloud_profile_conflicts as of_cloud_profile, depends_on_shoots as asks_shoots,
-    has_full_versions as names_all, may_run_image as may_have,
-    namespaced_profile_conflicts as of_namespaced,
-};

@@ -1,28 +1,29 @@
 //! Which NamespacedCloudProfiles, Shoots and worker pools in the input use each profile entry.
 
 mod collect;
-pub mod dependents;
-pub mod in_use;
+pub(crate) mod dependents;
+pub(crate) mod in_use;
 mod keys;
 pub(crate) mod maintenance_targets;
-pub mod orphaned_shoots;
+pub(crate) mod orphaned_shoots;
 mod queries;
-pub mod required_fields;
+pub(crate) mod required_fields;
 pub(crate) mod unchecked;
-pub mod version_prefixes;
+pub(crate) mod version_prefixes;
 
+pub use collect::collect;
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::path::FieldPath;
 
-pub use collect::{collect, collect_in_full};
+pub(crate) use collect::collect_in_full;
 pub(crate) use keys::has_pending_entries;
-pub use queries::EntryUsers;
 
 /// The known users of all profiles.
 #[derive(Debug, Default)]
+#[non_exhaustive]
 pub struct UsageIndex<'a> {
     /// The profiles, in input order.
     pub profiles: Vec<ProfileUses<'a>>,
@@ -176,7 +177,7 @@ pub enum UsageKind<'a> {
 }
 
 /// The label for a use that does not belong to a worker pool.
-pub const CONTROL_PLANE: &str = "control plane";
+pub(crate) const CONTROL_PLANE: &str = "control plane";
 
 /// The relation of a NamespacedCloudProfile to an entry of its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -258,7 +259,7 @@ impl<'a> ProfileUses<'a> {
 
 /// Names an entry in a message, such as ``Kubernetes version `1.31.4` ``.
 #[must_use]
-pub fn entry_title(entry: EntryKey<'_>) -> String {
+pub(crate) fn entry_title(entry: EntryKey<'_>) -> String {
     match entry.what {
         EntryKind::KubernetesVersion => format!("Kubernetes version `{}`", entry.name),
         EntryKind::MachineImage => format!("image `{}`", entry.name),
@@ -270,7 +271,7 @@ pub fn entry_title(entry: EntryKey<'_>) -> String {
 
 /// Whether the list that would contain an entry is partly unreadable.
 #[must_use]
-pub fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
+pub(crate) fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
     let list = match entry.what {
         EntryKind::KubernetesVersion => "spec.kubernetes.versions",
         EntryKind::MachineImage | EntryKind::ImageVersion => "spec.machineImages",
@@ -282,7 +283,7 @@ pub fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
 
 /// All versions in the same list as an entry.
 #[must_use]
-pub fn sibling_versions<'p, 't>(
+pub(crate) fn sibling_versions<'p, 't>(
     spec: &'p CloudProfile<'t>,
     entry: EntryKey<'_>,
 ) -> Box<dyn Iterator<Item = &'p ExpirableVersion<'t>> + 'p> {
@@ -302,12 +303,3 @@ pub fn sibling_versions<'p, 't>(
         }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DanglingReference as Dangling, EntryKey as Key, EntryKind as What, EntryPresence as Presence,
-    EntryUsage as Entry, EntryUser as User, OverrideKind as Relation, ProfileShoot as ShootOf,
-    UsageIndex as Uses, UsageKind as How, entry_title as title, orphaned_shoots as strays,
-    required_fields as hidden, sibling_versions as versions, version_prefixes as stored,
-};

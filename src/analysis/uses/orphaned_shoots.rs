@@ -13,7 +13,7 @@ use crate::base::source::{FileId, Sources};
 /// The orphaned Shoots in a profile's landscape that have its provider type and are not being
 /// deleted.
 #[must_use]
-pub fn find_orphaned_shoots<'a>(
+pub(crate) fn find_orphaned_shoots<'a>(
     profile: &DecodedObject<'a>,
     items: &[&'a DecodedObject<'a>],
     index: &ProfileIndex<'a>,
@@ -63,7 +63,7 @@ pub(super) fn requested_entries<'a>(item: &DecodedObject<'a>) -> Vec<EntryKey<'a
 
 impl<'a> UsageIndex<'a> {
     /// Marks the entries that Shoots with a missing NamespacedCloudProfile may use.
-    pub fn mark_orphaned_users(&mut self, sources: &Sources) {
+    pub(crate) fn mark_orphaned_users(&mut self, sources: &Sources) {
         let mut groups: BTreeMap<(FileId, &'a str), HashSet<EntryKey<'a>>> = BTreeMap::new();
         let kind = ObjectKind::NamespacedCloudProfile.as_str();
         let orphans = self.dangling.iter().filter(|reference| reference.kind == kind);
@@ -100,7 +100,3 @@ impl<'a> UsageIndex<'a> {
         }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::find_orphaned_shoots as near;

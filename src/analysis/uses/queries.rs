@@ -15,7 +15,7 @@ use crate::base::source::FileId;
 
 /// The objects that use one profile entry.
 #[derive(Debug)]
-pub struct EntryUsers<'a> {
+pub(crate) struct EntryUsers<'a> {
     /// The NamespacedCloudProfiles, Shoots and worker pools that are known to use it.
     pub definite: Vec<EntryUser<'a>>,
     /// The reasons why there may be more.
@@ -24,7 +24,7 @@ pub struct EntryUsers<'a> {
 
 impl<'a> Snapshot<'a> {
     /// The definite and possible users of an entry. `profile` comes from [`Self::uses`].
-    pub fn users_of(&self, profile: &ProfileUses<'a>, key: EntryKey<'a>) -> EntryUsers<'a> {
+    pub(crate) fn users_of(&self, profile: &ProfileUses<'a>, key: EntryKey<'a>) -> EntryUsers<'a> {
         let entry = profile.listed(key);
         let mut possible: Vec<Uncertainty<'a>> = self.input_problems();
         possible.retain(Uncertainty::hides_objects);
@@ -53,13 +53,16 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The Shoots whose missing NamespacedCloudProfile may be a child of `profile`.
-    pub fn orphaned_shoots(&self, profile: &DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
+    pub(crate) fn orphaned_shoots(
+        &self,
+        profile: &DecodedObject<'a>,
+    ) -> Vec<&'a DecodedObject<'a>> {
         orphaned_shoots::find_orphaned_shoots(profile, self.objects(), self.index(), self.sources)
     }
 
     /// The objects that may use `profile` but whose reference, or one of `fields`, is unreadable.
     /// Each is paired with its first such field.
-    pub fn unreadable_users(
+    pub(crate) fn unreadable_users(
         &self,
         profile: &DecodedObject<'_>,
         fields: &RequiredFields,
@@ -107,7 +110,7 @@ impl<'a> Snapshot<'a> {
 
     /// Resolves the version prefixes of a profile's Shoots against this revision, the stored one.
     /// `stored_profile` maps the profile and its children to their stored objects.
-    pub fn stored_versions(
+    pub(crate) fn stored_versions(
         &self,
         uses: &ProfileUses<'a>,
         stored_profile: impl Fn(&'a DecodedObject<'a>) -> &'a DecodedObject<'a>,
@@ -122,7 +125,7 @@ impl<'a> Snapshot<'a> {
 
     /// The uses that conflict with updating a profile from `old` to `new`, which is in this revision.
     /// Empty for a NamespacedCloudProfile whose parent is unknown: the parent may have the entries.
-    pub fn conflicting_uses(
+    pub(crate) fn conflicting_uses(
         &self,
         (old, new): (&'a DecodedObject<'a>, &'a DecodedObject<'a>),
         uses: &ProfileUses<'a>,

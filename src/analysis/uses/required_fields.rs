@@ -48,12 +48,12 @@ const REFERENCES: [&str; 5] = [
 
 /// The Shoot and profile fields that must be readable to determine an entry's users.
 #[derive(Clone, Debug, Default)]
-pub struct RequiredFields(BTreeSet<&'static str>);
+pub(crate) struct RequiredFields(BTreeSet<&'static str>);
 
 impl RequiredFields {
     /// The fields needed to find the users of one kind of entry.
     #[must_use]
-    pub fn of(kind: EntryKind) -> Self {
+    pub(crate) fn of(kind: EntryKind) -> Self {
         let (shoots, profiles): (_, &[&str]) = match kind {
             EntryKind::KubernetesVersion => (KUBERNETES, &[VERSIONS]),
             EntryKind::MachineImage => (IMAGE, &[IMAGES]),
@@ -66,7 +66,7 @@ impl RequiredFields {
 
     /// The fields needed to find the objects that a profile update could break.
     #[must_use]
-    pub fn for_change(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Self {
+    pub(crate) fn for_change(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Self {
         let [before, after] = [old, new].map(|item| {
             let spec = item.cursor().field("spec").node();
             spec.map_or(Json::Null, |spec| item.document.tree.to_json(spec))
@@ -125,13 +125,13 @@ impl RequiredFields {
 
     /// Whether no field is needed, because the update cannot break any user.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// The first needed field that is unreadable, malformed or missing in an object.
     #[must_use]
-    pub fn first_of(&self, item: &DecodedObject<'_>) -> Option<FieldPath> {
+    pub(crate) fn first_of(&self, item: &DecodedObject<'_>) -> Option<FieldPath> {
         let needs =
             |fields: &[&'static str]| fields.last().is_some_and(|field| self.0.contains(field));
         find_unreadable(item, self.0.iter().copied())
@@ -192,7 +192,7 @@ fn find_malformed_version(
 
 /// The path of an object's profile reference, if it is unreadable or invalid.
 #[must_use]
-pub fn unreadable_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
+pub(crate) fn unreadable_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
     let fields = match item.object.kind {
         ObjectKind::CloudProfile => &[][..],
         ObjectKind::NamespacedCloudProfile => &REFERENCES[3..],
@@ -204,7 +204,7 @@ pub fn unreadable_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
 /// The path of a missing profile reference, or of its invalid kind. The stored object must have a
 /// valid reference, so it could point to any profile.
 #[must_use]
-pub fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
+pub(crate) fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
     match &item.body {
         ObjectSpec::CloudProfile(_) => None,
         ObjectSpec::NamespacedCloudProfile(child) => {
@@ -223,7 +223,7 @@ pub fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
 
 /// Whether an object is fully readable, decodes strictly, and has a valid reference and versions.
 #[must_use]
-pub fn is_fully_readable(item: &DecodedObject<'_>) -> bool {
+pub(crate) fn is_fully_readable(item: &DecodedObject<'_>) -> bool {
     item.unread.is_empty()
         && item.shape.is_empty()
         && find_malformed_version(item, true, true).is_none()
@@ -231,36 +231,10 @@ pub fn is_fully_readable(item: &DecodedObject<'_>) -> bool {
         && find_missing_field(item, true, true).is_none()
 }
 
-/// The unreadable field through which `user` may use `profile`, given a reference lookup. Prefer
-/// `Snapshot::unreadable_users`, which also handles several profiles with the same name.
-#[must_use]
-pub fn unreadable_user_field<'a>(
-    user: &DecodedObject<'a>,
-    profile: &DecodedObject<'a>,
-    required: &RequiredFields,
-    profile_of: impl Fn(&DecodedObject<'a>) -> Option<&'a DecodedObject<'a>>,
-) -> Option<FieldPath> {
-    let may_refer = match user.object.kind {
-        ObjectKind::CloudProfile => false,
-        ObjectKind::NamespacedCloudProfile => profile.object.kind == ObjectKind::CloudProfile,
-        ObjectKind::Shoot => true,
-    };
-    if !may_refer || is_fully_readable(user) || user.object.meta.is_deleted() {
-        return None;
-    }
-    if let Some(path) = unreadable_reference(user) {
-        return Some(path);
-    }
-    let referenced = profile_of(user)?;
-    let matches = |item: &DecodedObject<'a>| item.object_id() == profile.object_id();
-    let uses = matches(referenced) || profile_of(referenced).is_some_and(matches);
-    if uses { required.first_of(user) } else { None }
-}
-
 /// The first relevant field that is unreadable and differs from the other revision. An unchanged
 /// template expression is not a change.
 #[must_use]
-pub fn changed_unreadable_field(
+pub(crate) fn changed_unreadable_field(
     item: &DecodedObject<'_>,
     other: Option<&DecodedObject<'_>>,
 ) -> Option<FieldPath> {
@@ -288,7 +262,7 @@ pub fn changed_unreadable_field(
 
 /// Whether two revisions of a Shoot differ in a field that is resolved against the profile.
 #[must_use]
-pub fn needs_revalidation(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> bool {
+pub(crate) fn needs_revalidation(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> bool {
     relevant_fields(new).iter().any(|field| {
         let [before, after] = [old, new].map(|item| {
             let value = field.split('.').fold(item.cursor(), Cursor::field);
@@ -300,7 +274,7 @@ pub fn needs_revalidation(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> b
 
 /// The first unreadable field among those that admission checks on every Shoot update.
 #[must_use]
-pub fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<FieldPath> {
+pub(crate) fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<FieldPath> {
     let region = &["spec.region"][..];
     let fields = [&REFERENCES[..3], region, KUBERNETES, IMAGE_VERSION, MACHINE].concat();
     find_unreadable(shoot, fields.into_iter())
@@ -308,13 +282,13 @@ pub fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<FieldPath> {
 
 /// Names an unreadable field in a message, or returns "all" if parsing stopped before it.
 #[must_use]
-pub fn field_label(item: &DecodedObject<'_>, path: &FieldPath) -> String {
+pub(crate) fn field_label(item: &DecodedObject<'_>, path: &FieldPath) -> String {
     if is_truncated(item, path) { "all".to_owned() } else { path.to_string() }
 }
 
 /// The location of a field or its nearest ancestor, or of the syntax error that precedes it.
 #[must_use]
-pub fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
+pub(crate) fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
     let problems = &item.document.problems;
     let broken = problems.iter().find(|problem| problem.kind.rejects());
     let span = match broken {
@@ -469,12 +443,3 @@ fn summarize_list(spec: &Json, field: &str, properties: &[&str]) -> EntrySummari
     let entry = |entry| (summarize_fields(entry, &["name"]), summarize_fields(entry, properties));
     json_items(spec, field).iter().map(entry).collect()
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    RequiredFields as Asked, changed_unreadable_field as changed, field_label as untold,
-    field_location as place, invalid_reference as no_reference, is_fully_readable as is_clear,
-    needs_revalidation as is_judged_anew, unreadable_reference as reference,
-    unreadable_update_field as of_update, unreadable_user_field as of_user,
-};

@@ -17,7 +17,7 @@ use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog};
 
 /// The full versions that one Shoot's prefixes resolve to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct FullVersions {
+pub(crate) struct FullVersions {
     /// The version of the control plane.
     pub kubernetes: Option<String>,
     /// The image name and version by pool index. The name may be a default as well.
@@ -30,7 +30,7 @@ pub struct ResolvedPrefixes<'a>(BTreeMap<ObjectId<'a>, FullVersions>);
 
 impl<'a> ResolvedPrefixes<'a> {
     /// Resolves the prefixes of Shoots that reference `profile`.
-    pub fn add(
+    pub(crate) fn add(
         &mut self,
         shoots: impl Iterator<Item = &'a DecodedObject<'a>>,
         profile: &EffectiveProfile<'a>,
@@ -75,7 +75,7 @@ impl<'a> ResolvedPrefixes<'a> {
     /// The entry that a prefix resolves to. `position` is the pool index, or `None` for the control
     /// plane.
     #[must_use]
-    pub fn whole<'s>(
+    pub(crate) fn whole<'s>(
         &'s self,
         shoot: &'s DecodedObject<'s>,
         key: EntryKey<'s>,
@@ -100,7 +100,7 @@ impl<'a> ResolvedPrefixes<'a> {
 
     /// The resolved versions of a Shoot, if it uses a prefix.
     #[must_use]
-    pub fn of(&self, shoot: &'a DecodedObject<'a>) -> Option<&FullVersions> {
+    pub(crate) fn of(&self, shoot: &'a DecodedObject<'a>) -> Option<&FullVersions> {
         self.0.get(&shoot.object_id())
     }
 }
@@ -169,7 +169,3 @@ pub(super) fn is_malformed_image_version(written: &str) -> bool {
     let rest = written.strip_prefix('v');
     is_malformed_version(rest.filter(|rest| is_completed(rest)).unwrap_or(written))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{FullVersions as Full, ResolvedPrefixes as InFull};

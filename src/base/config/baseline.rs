@@ -1,7 +1,6 @@
 //! Baselines suppress known findings. They are parsed with the manifest parser, so that problems
 //! can point at an entry.
 
-use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
@@ -12,7 +11,7 @@ use crate::base::source::{FileId, Span};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 
 /// The baseline format version.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// Identifies a suppressed finding.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -99,14 +98,9 @@ fn accepted_key(
 impl Baseline {
     /// Removes suppressed findings and returns their number. Afterwards, `accepted` holds only
     /// unused entries.
-    pub fn apply(&mut self, findings: &mut Vec<Finding>) -> usize {
-        self.remove_accepted(findings)
-    }
-
-    pub(crate) fn remove_accepted(&mut self, findings: &mut Vec<impl Borrow<Finding>>) -> usize {
+    pub fn remove_accepted(&mut self, findings: &mut Vec<Finding>) -> usize {
         let before = findings.len();
         findings.retain(|finding| {
-            let finding: &Finding = finding.borrow();
             let Some(name) = self.names.get(&finding.place.file) else {
                 return true;
             };
@@ -182,7 +176,7 @@ fn build_entry(finding: &Finding, file: &str) -> BaselineEntry {
 
 /// Recognises a baseline by its keys, which no manifest or report has.
 #[must_use]
-pub fn is_baseline(text: &str) -> bool {
+pub(crate) fn is_baseline(text: &str) -> bool {
     if !yaml::looks_like_json(text) || !text.contains("\"schemaVersion\"") {
         return false;
     }
@@ -256,7 +250,3 @@ fn read_entry(tree: &Tree<'_>, item: NodeId) -> BaselineEntry {
         at: text("at"),
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{BaselineEntry as Entry, BaselineFile as Written};

@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::finding::Severity;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Severity};
 use crate::base::source::FileId;
 
 /// The enabled rules and their severities.
@@ -29,40 +28,40 @@ pub struct SelectionLayer {
 impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
-    pub fn shows(&self, rule: &str, file: FileId) -> bool {
+    pub(crate) fn shows(&self, rule: &str, file: FileId) -> bool {
         self.for_files(file, &[]).find_map(|layer| layer.enables(&[rule])).unwrap_or(true)
     }
 
     /// Whether the rule was selected by name or group, rather than by `all`.
     #[must_use]
-    pub fn selects(&self, rule: &str, file: FileId) -> bool {
+    pub(crate) fn selects(&self, rule: &str, file: FileId) -> bool {
         is_selected_by_name(self.for_files(file, &[]), &[rule])
     }
 
     /// The severity that a rule's findings get in a file, where the user changed it.
     #[must_use]
-    pub fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
+    pub(crate) fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
         self.for_files(file, &[]).find_map(|layer| layer.severity(&[rule]))
     }
 
     /// Like [`Self::shows`]. A setting for a finding's former or more general rule covers it too.
-    pub(crate) fn shows_finding(&self, finding: &Reported) -> bool {
+    pub(crate) fn shows_finding(&self, finding: &Finding) -> bool {
         let names = self.list_names(finding, SelectionLayer::switches);
         self.for_finding(finding).find_map(|layer| layer.enables(&names)).unwrap_or(true)
     }
 
-    pub(crate) fn selects_finding(&self, finding: &Reported) -> bool {
+    pub(crate) fn selects_finding(&self, finding: &Finding) -> bool {
         let names = self.list_names(finding, SelectionLayer::switches);
         is_selected_by_name(self.for_finding(finding), &names)
     }
 
-    pub(crate) fn finding_severity(&self, finding: &Reported) -> Option<Severity> {
+    pub(crate) fn finding_severity(&self, finding: &Finding) -> Option<Severity> {
         let names = self.list_names(finding, |layer, rule| layer.severities.contains_key(rule));
         self.for_finding(finding).find_map(|layer| layer.severity(&names))
     }
 
     /// Whether an override for one of `files` has a setting for the rule of a finding.
-    pub(crate) fn has_override(&self, finding: &Reported, files: &[FileId]) -> bool {
+    pub(crate) fn has_override(&self, finding: &Finding, files: &[FileId]) -> bool {
         let names = finding.list_rule_names();
         self.layers.iter().any(|layer| {
             layer.files.as_ref().is_some_and(|own| files.iter().any(|file| own.contains(file)))
@@ -73,7 +72,7 @@ impl RuleSelection {
     /// The rules under which a finding is known. Only its own counts once a layer names that.
     fn list_names(
         &self,
-        finding: &Reported,
+        finding: &Finding,
         names_rule: fn(&SelectionLayer, &str) -> bool,
     ) -> [&'static str; 3] {
         if self.for_finding(finding).any(|layer| names_rule(layer, finding.rule)) {
@@ -83,10 +82,7 @@ impl RuleSelection {
         }
     }
 
-    fn for_finding<'a>(
-        &'a self,
-        finding: &'a Reported,
-    ) -> impl Iterator<Item = &'a SelectionLayer> {
+    fn for_finding<'a>(&'a self, finding: &'a Finding) -> impl Iterator<Item = &'a SelectionLayer> {
         self.for_files(finding.place.file, &finding.origin_files)
     }
 
@@ -146,7 +142,7 @@ impl SelectionLayer {
 
 /// How specifically a selector matches a rule: 3 by name, 2 by group, 1 for `all`.
 #[must_use]
-pub fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
+pub(crate) fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
     if selector == rule {
         Some(3)
     } else if rule.split_once('/').is_some_and(|(group, _)| group == selector) {

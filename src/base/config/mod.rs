@@ -1,23 +1,23 @@
 //! The settings of a run: reference time, feature gates, operation and rule selection.
 
-pub mod baseline;
+pub(crate) mod baseline;
 mod choice;
-pub mod file;
+pub(crate) mod file;
 pub(crate) mod risk;
 pub(crate) mod shoot_pattern;
 
 use std::fmt;
 
 use crate::base::finding::Severity;
-pub use crate::base::listed_profiles::ListedProfiles;
+pub(crate) use crate::base::listed_profiles::ListedProfiles;
 use crate::base::model::spelling::near;
 use crate::base::model::time::Time;
 use crate::base::release::{Behavior, GardenerRelease, SHOOT_FEATURE_GATES};
 
-pub use crate::base::deployment::Deployment;
+pub(crate) use crate::base::deployment::Deployment;
 pub use crate::base::release;
 use baseline::Baseline;
-pub use choice::{RuleSelection, SelectionLayer, selector_specificity};
+pub(crate) use choice::{RuleSelection, SelectionLayer, selector_specificity};
 
 /// The options that affect validation.
 #[derive(Clone, Debug)]
@@ -122,7 +122,7 @@ pub struct Gates {
 
 /// A feature gate and the Gardener releases that introduced and enabled it.
 #[derive(Debug)]
-pub struct Gate {
+pub(crate) struct Gate {
     /// The name that settings and the server use.
     pub name: &'static str,
     /// The minor release that introduced it.
@@ -133,7 +133,7 @@ pub struct Gate {
 }
 
 /// The feature gates that affect profile validation (`docs/gardener/README.md#feature-gates`).
-pub static GATES: [Gate; 3] = [
+pub(crate) static GATES: [Gate; 3] = [
     Gate {
         name: "CloudProfileCapabilities",
         exists_from: Behavior::CapabilitiesGate.since().minor(),
@@ -175,7 +175,7 @@ impl Gates {
     ///
     /// # Errors
     /// Fails if the release does not have one of the gates.
-    pub fn chosen<'n>(
+    pub(crate) fn chosen<'n>(
         minor: Option<u64>,
         set: impl Iterator<Item = (&'n str, bool)>,
     ) -> Result<Self, String> {
@@ -241,7 +241,7 @@ fn validate_gate_release(name: &str, minor: Option<u64>) -> Result<(), Unavailab
 ///
 /// # Errors
 /// Describes the expected format.
-pub fn gardener_minor(text: &str) -> Result<u64, String> {
+pub(crate) fn gardener_minor(text: &str) -> Result<u64, String> {
     text.parse().map(GardenerRelease::minor).map_err(|error| error.to_string())
 }
 
@@ -273,11 +273,7 @@ impl Default for Gates {
 }
 
 /// The minor version of Gardener 1.x whose behaviour was recorded.
-pub const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{RuleSelection as Choice, SelectionLayer as Layer, selector_specificity as matches};
+pub(crate) const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
 
 #[cfg(test)]
 mod tests {

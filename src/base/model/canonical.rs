@@ -59,13 +59,16 @@ pub(crate) fn object_to_json_without(
 
 /// The JSON of an omitted, non-nullable object.
 #[must_use]
-pub fn omitted_object_to_json(schema: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
+pub(crate) fn omitted_object_to_json(
+    schema: &Type,
+    purpose: SerializationPurpose,
+) -> Map<String, Json> {
     let unset = |field: &Field| Some((field.name.to_owned(), unset_field_to_json(field, purpose)?));
     schema.fields.iter().filter_map(unset).collect()
 }
 
 /// The fields whose value differs from the unset value.
-pub fn set_fields<'a>(
+pub(crate) fn set_fields<'a>(
     tree: &'a Tree<'_>,
     node: NodeId,
     schema: &'static Type,
@@ -133,7 +136,7 @@ fn zero_value(shape: &Shape, purpose: SerializationPurpose) -> Json {
 
 /// The JSON of a value of this shape; none where it is null or has another shape.
 #[must_use]
-pub fn value_to_json(
+pub(crate) fn value_to_json(
     tree: &Tree<'_>,
     node: NodeId,
     shape: &Shape,
@@ -196,17 +199,10 @@ fn time_to_json(time: Time, purpose: SerializationPurpose) -> Json {
 
 /// The JSON of a capability map.
 #[must_use]
-pub fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
+pub(crate) fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
     let entry = |capability: &Capability<'_>| {
         let values = capability.values.iter().map(|value| Json::from(value.value)).collect();
         ((*capability.name).to_owned(), Json::Array(values))
     };
     Json::Object(capabilities.iter().map(entry).collect())
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    SerializationPurpose as Purpose, capabilities_to_json as capabilities,
-    object_to_json as object, omitted_object_to_json as left_out, value_to_json as value,
-};

@@ -245,7 +245,7 @@ impl<'t> CloudProfile<'t> {
 
     /// Reads the part of a `spec` that a NamespacedCloudProfile has too; everything else is empty.
     #[must_use]
-    pub fn read_namespaced(object: Cursor<'t>) -> Self {
+    pub(crate) fn read_namespaced(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
         let at = spec.at();
         Self {
@@ -278,7 +278,7 @@ impl<'t> ExpirableVersion<'t> {
 
     /// Reads a version with its life cycle.
     #[must_use]
-    pub fn read(node: Cursor<'t>) -> Self {
+    pub(crate) fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
             node: node.node(),
@@ -302,7 +302,7 @@ impl<'t> ExpirableVersion<'t> {
 
     /// The span of the field that determines the classification.
     #[must_use]
-    pub fn because(&self) -> Span {
+    pub(crate) fn because(&self) -> Span {
         let stages = self.lifecycle.value.as_ref();
         if stages.is_some_and(|stages| !stages.is_empty()) {
             self.lifecycle.span
@@ -333,7 +333,7 @@ impl<'t> ExpirableVersion<'t> {
 
     /// The stages; none when `lifecycle` is absent.
     #[must_use]
-    pub fn stages(&self) -> &[LifecycleStage<'t>] {
+    pub(crate) fn stages(&self) -> &[LifecycleStage<'t>] {
         self.lifecycle.value.as_deref().unwrap_or_default()
     }
 }
@@ -351,7 +351,7 @@ impl<'t> LifecycleStage<'t> {
 impl<'t> MachineImage<'t> {
     /// Reads an image with all its versions.
     #[must_use]
-    pub fn read(node: Cursor<'t>) -> Self {
+    pub(crate) fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
             name: node.field("name").string(),
@@ -388,7 +388,7 @@ impl<'t> MachineImageVersion<'t> {
 
     /// The span of the list item's first entry.
     #[must_use]
-    pub fn at(&self) -> Span {
+    pub(crate) fn at(&self) -> Span {
         self.expirable.at
     }
 
@@ -429,7 +429,7 @@ impl<'t> MachineType<'t> {
     }
 
     #[must_use]
-    pub fn read(node: Cursor<'t>) -> Self {
+    pub(crate) fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
             node: node.node(),

@@ -46,7 +46,7 @@ pub enum TimestampField {
 impl TimestampField {
     /// The time, where there is one.
     #[must_use]
-    pub fn time(self) -> Option<Time> {
+    pub(crate) fn time(self) -> Option<Time> {
         match self {
             Self::At(time) => Some(time),
             Self::Unset | Self::Unreadable => None,
@@ -55,7 +55,7 @@ impl TimestampField {
 
     /// Whether the field is present and not null.
     #[must_use]
-    pub fn is_set(self) -> bool {
+    pub(crate) fn is_set(self) -> bool {
         self != Self::Unset
     }
 }
@@ -103,20 +103,20 @@ impl<'t> Cursor<'t> {
     /// The key's bytes (of a list element: of its first entry); for an absent field, those of the
     /// nearest enclosing key.
     #[must_use]
-    pub fn at(self) -> Span {
+    pub(crate) fn at(self) -> Span {
         self.at
     }
 
     /// Whether the field is present and not null.
     #[must_use]
     #[inline]
-    pub fn is_set(self) -> bool {
+    pub(crate) fn is_set(self) -> bool {
         !matches!(self.value(), NodeValue::Null)
     }
 
     /// The underlying tree.
     #[must_use]
-    pub fn tree(self) -> &'t Tree<'t> {
+    pub(crate) fn tree(self) -> &'t Tree<'t> {
         self.tree
     }
 
@@ -140,7 +140,7 @@ impl<'t> Cursor<'t> {
     /// Returns an empty cursor if the map has only the `usual` fields, which avoids a lookup for
     /// each rare field.
     #[must_use]
-    pub fn beside(self, usual: &[&str]) -> Self {
+    pub(crate) fn beside(self, usual: &[&str]) -> Self {
         if self.node.is_some() && self.has_others(usual) {
             self
         } else {
@@ -150,7 +150,7 @@ impl<'t> Cursor<'t> {
 
     /// Whether the map has any field not in `names`.
     #[must_use]
-    pub fn has_others(self, names: &[&str]) -> bool {
+    pub(crate) fn has_others(self, names: &[&str]) -> bool {
         let mut keys = self
             .node
             .into_iter()
@@ -168,7 +168,7 @@ impl<'t> Cursor<'t> {
 
     /// An optional string. Other scalars yield their source text, so `1.30` becomes `"1.30"`.
     #[must_use]
-    pub fn optional_string(self) -> Spanned<Option<&'t str>> {
+    pub(crate) fn optional_string(self) -> Spanned<Option<&'t str>> {
         let span = self.span();
         if let Some(text) = self.node.and_then(|node| self.tree.obvious_string(node)) {
             return Spanned::new(Some(text), span);
@@ -192,7 +192,7 @@ impl<'t> Cursor<'t> {
 
     /// An integer that may be absent. A float without a fraction is one too.
     #[must_use]
-    pub fn integer(self) -> Spanned<Option<i64>> {
+    pub(crate) fn integer(self) -> Spanned<Option<i64>> {
         let value = match self.value() {
             NodeValue::Int(value) => i64::try_from(value).ok(),
             NodeValue::Float(value) if value.fract() == 0.0 => i64::try_from(value as i128).ok(),
@@ -203,7 +203,7 @@ impl<'t> Cursor<'t> {
 
     /// A number that may be absent.
     #[must_use]
-    pub fn number(self) -> Spanned<Option<f64>> {
+    pub(crate) fn number(self) -> Spanned<Option<f64>> {
         let value = match self.value() {
             NodeValue::Int(value) => Some(value as f64),
             NodeValue::Float(value) => Some(value),
@@ -214,7 +214,7 @@ impl<'t> Cursor<'t> {
 
     /// An integer or text that may be absent.
     #[must_use]
-    pub fn int_or_string(self) -> Spanned<Option<IntOrString<'t>>> {
+    pub(crate) fn int_or_string(self) -> Spanned<Option<IntOrString<'t>>> {
         let value = match self.value() {
             NodeValue::String(text) => Some(IntOrString::String(text)),
             _ => self.integer().map(IntOrString::Int),
@@ -224,7 +224,7 @@ impl<'t> Cursor<'t> {
 
     /// A duration that may be absent.
     #[must_use]
-    pub fn duration(self) -> Spanned<Option<Duration>> {
+    pub(crate) fn duration(self) -> Spanned<Option<Duration>> {
         let value = if let NodeValue::String(text) = self.value() {
             Duration::parse(text).ok()
         } else {
@@ -235,7 +235,7 @@ impl<'t> Cursor<'t> {
 
     /// Whether both values are absent or equal.
     #[must_use]
-    pub fn same_as(self, other: Cursor<'_>) -> bool {
+    pub(crate) fn same_as(self, other: Cursor<'_>) -> bool {
         match (self.node, other.node) {
             (Some(node), Some(other_node)) => self.tree.has_same_json(node, other.tree, other_node),
             (None, None) => true,
@@ -245,7 +245,7 @@ impl<'t> Cursor<'t> {
 
     /// A time that may be absent.
     #[must_use]
-    pub fn moment(self) -> Spanned<TimestampField> {
+    pub(crate) fn moment(self) -> Spanned<TimestampField> {
         let moment = match self.value() {
             NodeValue::Null => TimestampField::Unset,
             NodeValue::String(text) => {
@@ -258,7 +258,7 @@ impl<'t> Cursor<'t> {
 
     /// A quantity that may be absent.
     #[must_use]
-    pub fn quantity(self) -> Spanned<Option<Quantity>> {
+    pub(crate) fn quantity(self) -> Spanned<Option<Quantity>> {
         let value = match self.value() {
             NodeValue::String(text) => Quantity::decode(text).ok(),
             // The API server receives kubectl's JSON encoding of the number, not its spelling.
@@ -279,7 +279,10 @@ impl<'t> Cursor<'t> {
 
     /// A list that may be absent.
     #[must_use]
-    pub fn optional_list<T>(self, mut read: impl FnMut(Self) -> T) -> Spanned<Option<Vec<T>>> {
+    pub(crate) fn optional_list<T>(
+        self,
+        mut read: impl FnMut(Self) -> T,
+    ) -> Spanned<Option<Vec<T>>> {
         let node = match self.node {
             Some(node) if self.value() == NodeValue::Sequence => node,
             _ => return Spanned::new(None, self.at),
@@ -290,7 +293,10 @@ impl<'t> Cursor<'t> {
 
     /// The entries of a map with free keys. The span is that of the key.
     #[must_use]
-    pub fn map<T>(self, mut read: impl FnMut(Spanned<&'t str>, Self) -> T) -> Spanned<Vec<T>> {
+    pub(crate) fn map<T>(
+        self,
+        mut read: impl FnMut(Spanned<&'t str>, Self) -> T,
+    ) -> Spanned<Vec<T>> {
         let node = match self.node {
             Some(node) if self.value() == NodeValue::Mapping => node,
             _ => return Spanned::new(Vec::new(), self.at),
@@ -309,13 +315,13 @@ impl<'t> Cursor<'t> {
 
     /// An optional object. Null and non-map values count as absent.
     #[must_use]
-    pub fn object<T>(self, read: impl FnOnce(Self) -> T) -> Option<T> {
+    pub(crate) fn object<T>(self, read: impl FnOnce(Self) -> T) -> Option<T> {
         (self.value() == NodeValue::Mapping).then(|| read(self))
     }
 
     /// The bytes of the value, or of the key where there is none.
     #[must_use]
-    pub fn span(self) -> Span {
+    pub(crate) fn span(self) -> Span {
         match self.node.map(|node| self.tree.span(node)) {
             Some(span) if !span.is_empty() => self.mark(span),
             _ => self.at,
@@ -341,7 +347,7 @@ impl<'t> Cursor<'t> {
     /// The value; null where there is none.
     #[must_use]
     #[inline]
-    pub fn value(self) -> NodeValue<'t> {
+    pub(crate) fn value(self) -> NodeValue<'t> {
         self.node.map_or(NodeValue::Null, |node| self.tree.value(node))
     }
 
@@ -368,7 +374,3 @@ fn item_span(tree: &Tree<'_>, node: NodeId) -> Span {
     }
     span
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::TimestampField as Moment;

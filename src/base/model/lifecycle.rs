@@ -20,7 +20,7 @@ pub enum Classification {
 
 impl Classification {
     /// In the order in which a version passes through them.
-    pub const ALL: [Classification; 5] = [
+    pub(crate) const ALL: [Classification; 5] = [
         Classification::Unavailable,
         Classification::Preview,
         Classification::Supported,
@@ -29,11 +29,11 @@ impl Classification {
     ];
 
     /// The classification that a word names; words are case-sensitive.
-    pub fn parse(word: &str) -> Option<Classification> {
+    pub(crate) fn parse(word: &str) -> Option<Classification> {
         Classification::ALL.into_iter().find(|classification| classification.as_str() == word)
     }
 
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Classification::Unavailable => "unavailable",
             Classification::Preview => "preview",
@@ -52,13 +52,13 @@ impl fmt::Display for Classification {
 
 /// The rank of a word in the order of classifications; an unknown word ranks as `unavailable`
 /// (`docs/gardener/cloudprofile.md#expirable-versions`).
-pub fn classification_rank(word: &str) -> Classification {
+pub(crate) fn classification_rank(word: &str) -> Classification {
     Classification::parse(word).unwrap_or(Classification::Unavailable)
 }
 
 /// A stage of a lifecycle, as written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Stage<'a> {
+pub(crate) struct Stage<'a> {
     /// Its classification, known or not.
     pub classification: &'a str,
     /// The start time. `None` means that the stage has already started.
@@ -85,12 +85,12 @@ impl serde::Serialize for CurrentClassification<'_> {
 
 impl<'a> CurrentClassification<'a> {
     /// Reads a word as the profile writes it.
-    pub fn from_word(word: &'a str) -> CurrentClassification<'a> {
+    pub(crate) fn from_word(word: &'a str) -> CurrentClassification<'a> {
         Classification::parse(word)
             .map_or(CurrentClassification::Unknown(word), CurrentClassification::Known)
     }
 
-    pub fn as_str(self) -> &'a str {
+    pub(crate) fn as_str(self) -> &'a str {
         match self {
             CurrentClassification::Known(classification) => classification.as_str(),
             CurrentClassification::Unknown(word) => word,
@@ -98,7 +98,7 @@ impl<'a> CurrentClassification<'a> {
     }
 
     /// Whether it is neither `expired` nor `unavailable` (`docs/gardener/versions.md#lifecycle`).
-    pub fn is_active(self) -> bool {
+    pub(crate) fn is_active(self) -> bool {
         !matches!(
             self,
             CurrentClassification::Known(Classification::Expired | Classification::Unavailable)
@@ -106,7 +106,7 @@ impl<'a> CurrentClassification<'a> {
     }
 
     /// Its place in the order of classifications.
-    pub fn rank(self) -> Classification {
+    pub(crate) fn rank(self) -> Classification {
         match self {
             CurrentClassification::Known(classification) => classification,
             CurrentClassification::Unknown(_) => Classification::Unavailable,
@@ -129,7 +129,7 @@ impl PartialEq<Classification> for CurrentClassification<'_> {
 /// The classification of a version at `now` (`docs/gardener/versions.md#lifecycle`).
 /// `classification` and `expiration` count only where there is no `lifecycle`; an empty word counts
 /// as set.
-pub fn classification_at<'a>(
+pub(crate) fn classification_at<'a>(
     classification: Option<&'a str>,
     expiration: Option<Time>,
     lifecycle: &[Stage<'a>],
@@ -147,7 +147,7 @@ pub fn classification_at<'a>(
 /// All times at which the classification of a version changes, in order, with what it changes to. A
 /// change takes effect just after its time, because a stage counts once its start is strictly in
 /// the past.
-pub fn transitions<'a>(
+pub(crate) fn transitions<'a>(
     classification: Option<&'a str>,
     expiration: Option<Time>,
     lifecycle: &[Stage<'a>],
@@ -192,12 +192,6 @@ fn classify_by_stages<'a>(stages: &[Stage<'a>], now: Time) -> CurrentClassificat
             CurrentClassification::from_word(stage.classification)
         })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CurrentClassification as Current, classification_at as current, classification_rank as rank,
-};
 
 #[cfg(test)]
 mod tests {

@@ -3,9 +3,9 @@
 use std::fmt;
 
 /// The longest DNS-1123 subdomain, in bytes.
-pub const MAX_SUBDOMAIN_BYTES: usize = 253;
+pub(crate) const MAX_SUBDOMAIN_BYTES: usize = 253;
 /// The longest DNS-1123 label, label value or name part of a qualified name, in bytes.
-pub const MAX_LABEL_BYTES: usize = 63;
+pub(crate) const MAX_LABEL_BYTES: usize = 63;
 
 /// A problem with a name (`docs/gardener/cloudprofile.md#names`). Displays as a clause, such as "is
 /// longer than 63 bytes (70)".
@@ -189,18 +189,13 @@ pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
 }
 
 /// Validates an annotation key, which is a case-insensitive qualified name.
-pub fn annotation_key_faults(key: &str) -> Vec<NameFault> {
+pub(crate) fn annotation_key_faults(key: &str) -> Vec<NameFault> {
     // Go lowercases `İ` to one character, whereas Unicode specifies two.
     qualified_name_faults(&key.replace('\u{130}', "i").to_lowercase())
 }
 
-/// Whether a name is an unprefixed qualified name (`docs/gardener/cloudprofile.md#names`).
-pub fn is_unprefixed_qualified_name(name: &str) -> bool {
-    unprefixed_fault(name).is_none()
-}
-
 /// The first problem of an unprefixed qualified name. The API server reports only one.
-pub fn unprefixed_fault(name: &str) -> Option<NameFault> {
+pub(crate) fn unprefixed_fault(name: &str) -> Option<NameFault> {
     let part = NamePart::Whole;
     if name.is_empty() {
         return Some(NameFault::Empty { part });
@@ -299,7 +294,7 @@ mod tests {
     #[test]
     fn knows_unprefixed_qualified_names() {
         for name in ["a", "m5.large", "Standard_D4s_v5", "a..b", &"x".repeat(63)] {
-            assert!(is_unprefixed_qualified_name(name), "{name:?}");
+            assert!(unprefixed_fault(name).is_none(), "{name:?}");
         }
         let table = [
             ("", "is empty"),

@@ -31,7 +31,7 @@ impl<'t> NamespacedCloudProfile<'t> {
     /// Reads the `spec` of a NamespacedCloudProfile. Whatever has the wrong shape counts as absent;
     /// `shape` reports it.
     #[must_use]
-    pub fn read(object: Cursor<'t>) -> Self {
+    pub(crate) fn read(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
         let set =
             |name: &str| Some(spec.field(name)).filter(|field| field.is_set()).map(Cursor::at);

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 /// Compares name tuples, such as namespace and name.
 #[must_use]
-pub fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
+pub(crate) fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
     a.iter()
         .zip(b)
         .map(|(a, b)| compare_naturally(a, b))
@@ -53,10 +53,6 @@ fn split_number(text: &[u8]) -> (&[u8], &[u8]) {
     let zeros = digits.iter().take_while(|digit| **digit == b'0').count();
     (&digits[zeros..], rest)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::compare_naturally as natural;
 
 #[cfg(test)]
 mod tests {

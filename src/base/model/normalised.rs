@@ -27,36 +27,32 @@ pub fn cmp_normalised(a: &str, op: Operator, b: &str) -> Option<bool> {
 }
 
 /// Parses a normalised version for [`NormalisedComparison`].
-pub fn number(text: &str) -> Option<Version<'static>> {
+pub(crate) fn number(text: &str) -> Option<Version<'static>> {
     let Version { major, minor, patch, .. } = Version::parse(&normalised(text))?;
     Some(Version { major, minor, patch, pre: "", build: "" })
 }
 
 /// The operator and the right side of a normalised comparison, read once for many left sides.
 #[derive(Debug)]
-pub struct NormalisedComparison {
+pub(crate) struct NormalisedComparison {
     constraint: Option<Constraint>,
 }
 
 impl NormalisedComparison {
     /// `op b` of `cmp(a, op, b)`.
     #[must_use]
-    pub fn new(op: Operator, b: &str) -> Self {
+    pub(crate) fn new(op: Operator, b: &str) -> Self {
         Self { constraint: Constraint::comparison(op, &normalised(b)) }
     }
 
     /// Whether the `number` of a left side meets it; never if the right side is not a version.
     #[must_use]
-    pub fn admits(&self, a: &Version<'_>) -> bool {
+    pub(crate) fn admits(&self, a: &Version<'_>) -> bool {
         self.constraint
             .as_ref()
             .is_some_and(|constraint| constraint.check(&Version { pre: "", build: "", ..*a }))
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::NormalisedComparison as Comparison;
 
 #[cfg(test)]
 mod tests {

@@ -12,7 +12,7 @@ use crate::base::sort::StableSort as _;
 
 /// A version and the versions that it overlaps with, as list indices.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Overlaps {
+pub(crate) struct Overlaps {
     /// The rejected version. It gets one error per peer.
     pub subject: usize,
     /// How many others there are.
@@ -23,7 +23,7 @@ pub struct Overlaps {
 
 /// Why two versions count as supported at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OverlapReason {
+pub(crate) enum OverlapReason {
     /// One of them has no lifecycle, so the server does not know of an end.
     NoLifecycle,
     /// Neither lifecycle ends the support.
@@ -41,17 +41,7 @@ pub enum OverlapReason {
 
 /// Finds the overlaps at `now`. A version with more than `max_peers` peers lists only one, since the
 /// total would be quadratic.
-#[must_use]
-pub fn supported_overlaps(
-    versions: &[&ExpirableVersion<'_>],
-    now: Time,
-    max_peers: usize,
-) -> Vec<Overlaps> {
-    supported_overlaps_in(GardenerRelease::NEWEST, versions, now, max_peers)
-}
-
-/// Like [`supported_overlaps`], for a given Gardener release.
-pub(crate) fn supported_overlaps_in(
+pub(crate) fn supported_overlaps(
     release: GardenerRelease,
     versions: &[&ExpirableVersion<'_>],
     now: Time,
@@ -248,10 +238,6 @@ fn find_support_period<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<Supp
     Some(SupportPeriod { begin, end })
 }
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::OverlapReason as Reason;
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
@@ -304,7 +290,7 @@ mod tests {
 
     fn pairs(versions: &[ExpirableVersion<'_>]) -> Vec<(usize, usize)> {
         let versions: Vec<_> = versions.iter().collect();
-        supported_overlaps(&versions, Time::from_unix(100), usize::MAX)
+        supported_overlaps(GardenerRelease::NEWEST, &versions, Time::from_unix(100), usize::MAX)
             .iter()
             .flat_map(|overlap| overlap.peers.iter().map(|(peer, _)| (overlap.subject, *peer)))
             .collect()
@@ -396,9 +382,12 @@ mod tests {
             }
         }
         let versions: Vec<_> = versions.iter().collect();
-        assert_eq!(supported_overlaps(&versions, now, usize::MAX), expected);
+        assert_eq!(
+            supported_overlaps(GardenerRelease::NEWEST, &versions, now, usize::MAX),
+            expected
+        );
         assert!(expected.iter().map(|overlap| overlap.count).sum::<usize>() > 50);
-        let few = supported_overlaps(&versions, now, 7);
+        let few = supported_overlaps(GardenerRelease::NEWEST, &versions, now, 7);
         assert!(
             few.iter().any(|overlap| overlap.count > 7)
                 && few.iter().any(|overlap| overlap.count <= 7)

@@ -24,23 +24,23 @@ enum BorrowedStep<'p> {
 }
 
 impl<'p> Path<'p> {
-    pub const ROOT: Path<'static> = Path { parent: None, step: BorrowedStep::Root };
+    pub(crate) const ROOT: Path<'static> = Path { parent: None, step: BorrowedStep::Root };
 
     /// A top-level field. `name` is one step, even if it contains dots.
     #[must_use]
-    pub const fn new(name: &'p str) -> Self {
+    pub(crate) const fn new(name: &'p str) -> Self {
         Self { parent: None, step: BorrowedStep::Field(name) }
     }
 
     /// A field, map key or capability name below this path.
     #[must_use]
-    pub const fn field(&'p self, name: &'p str) -> Self {
+    pub(crate) const fn field(&'p self, name: &'p str) -> Self {
         Self { parent: Some(self), step: BorrowedStep::Field(name) }
     }
 
     /// An element of the list at this path.
     #[must_use]
-    pub const fn index(&'p self, index: usize) -> Self {
+    pub(crate) const fn index(&'p self, index: usize) -> Self {
         Self { parent: Some(self), step: BorrowedStep::Index(index) }
     }
 
@@ -80,7 +80,7 @@ impl Borrow<[PathStep]> for FieldPath {
 impl PathStep {
     /// The node that this step leads to from another one.
     #[must_use]
-    pub fn node(&self, tree: &Tree<'_>, from: NodeId) -> Option<NodeId> {
+    pub(crate) fn node(&self, tree: &Tree<'_>, from: NodeId) -> Option<NodeId> {
         match self {
             Self::Index(index) => tree.items(from).get(*index).copied(),
             Self::Name(name) => tree.get(from, name).map(|entry| entry.value),
@@ -200,7 +200,7 @@ impl FieldPath {
 impl PathStep {
     /// The name of a step to a field.
     #[must_use]
-    pub fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         match self {
             Self::Name(name) => Some(name),
             Self::Index(_) => None,
@@ -219,7 +219,7 @@ impl PathStep {
 
 /// Splits a leading `list[N]` into the index and the remaining steps.
 #[must_use]
-pub fn element<'s>(steps: &'s [PathStep], list: &str) -> Option<(usize, &'s [PathStep])> {
+pub(crate) fn element<'s>(steps: &'s [PathStep], list: &str) -> Option<(usize, &'s [PathStep])> {
     match steps {
         [PathStep::Name(name), PathStep::Index(index), rest @ ..] if **name == *list => {
             Some((*index, rest))

@@ -44,7 +44,7 @@ impl std::error::Error for CertificateFault {}
 ///
 /// # Errors
 /// If there is no block, or the first one is of another type or is no certificate.
-pub fn first_certificate(text: &str) -> Result<(), CertificateFault> {
+pub(crate) fn first_certificate(text: &str) -> Result<(), CertificateFault> {
     let block = first_block(text.as_bytes()).ok_or(CertificateFault::NoPemBlock)?;
     if block.label != b"CERTIFICATE" {
         return Err(CertificateFault::NotCertificate(

@@ -33,7 +33,7 @@ pub enum ShapeKind {
         /// The type of the object.
         owner: &'static str,
         /// There are too many unknown fields to search for spelling suggestions.
-        crowd: bool,
+        is_one_of_many: bool,
     },
     /// A value of the wrong JSON type.
     WrongType { expected: ExpectedType, found: ActualValue },
@@ -78,59 +78,42 @@ pub enum ActualValue {
 /// reported by the parser instead.
 #[must_use]
 pub fn check(tree: &Tree<'_>, object: NodeId, root: &'static Type) -> Vec<ShapeProblem> {
-    check_at(tree, object, root, &Path::ROOT)
+    ShapeOptions::default().check(tree, object, root, &Path::ROOT)
 }
 
-/// Like [`check`], but also allows preview fields.
-#[must_use]
-pub fn check_with_preview(
-    tree: &Tree<'_>,
-    object: NodeId,
-    root: &'static Type,
-) -> Vec<ShapeProblem> {
-    check_object(tree, object, root, &Path::ROOT, true)
+/// What a decoder accepts besides the exact names of the API's fields.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct ShapeOptions {
+    /// Whether the fields of previews are known.
+    pub has_preview_fields: bool,
+    /// Whether field names match in any case, as in Go's `encoding/json`.
+    pub ignores_case: bool,
 }
 
-/// Like [`check`], for a nested object. Paths start at the enclosing object.
-#[must_use]
-pub fn check_at(
-    tree: &Tree<'_>,
-    object: NodeId,
-    root: &'static Type,
-    path: &Path<'_>,
-) -> Vec<ShapeProblem> {
-    check_object(tree, object, root, path, false)
-}
+impl ShapeOptions {
+    pub(crate) fn for_preview(has_preview_fields: bool) -> Self {
+        Self { has_preview_fields, ..Self::default() }
+    }
 
-/// Like [`check`], but matches field names in any case, as Go's `encoding/json` does.
-pub(crate) fn check_ignoring_case(
-    tree: &Tree<'_>,
-    object: NodeId,
-    root: &'static Type,
-) -> Vec<ShapeProblem> {
-    let mut checker = ShapeChecker::new(tree, false);
-    checker.ignores_case = true;
-    checker.value(object, None, &Shape::Object(root), &Path::ROOT);
-    checker.problems
+    /// Like [`check`], for the object at `path`.
+    pub(crate) fn check(
+        self,
+        tree: &Tree<'_>,
+        object: NodeId,
+        root: &'static Type,
+        path: &Path<'_>,
+    ) -> Vec<ShapeProblem> {
+        let mut checker = ShapeChecker::new(tree, self);
+        checker.value(object, None, &Shape::Object(root), path);
+        checker.problems
+    }
 }
 
 /// Whether a value would decode in a field of this shape.
 pub(crate) fn has_shape(tree: &Tree<'_>, node: NodeId, shape: &Shape) -> bool {
-    let mut checker = ShapeChecker::new(tree, false);
+    let mut checker = ShapeChecker::new(tree, ShapeOptions::default());
     checker.value(node, None, shape, &Path::ROOT);
     checker.problems.is_empty()
-}
-
-fn check_object(
-    tree: &Tree<'_>,
-    object: NodeId,
-    root: &'static Type,
-    path: &Path<'_>,
-    preview: bool,
-) -> Vec<ShapeProblem> {
-    let mut checker = ShapeChecker::new(tree, preview);
-    checker.value(object, None, &Shape::Object(root), path);
-    checker.problems
 }
 
 struct ShapeChecker<'a> {
@@ -138,17 +121,15 @@ struct ShapeChecker<'a> {
     problems: Vec<ShapeProblem>,
     /// The first distinct names of unknown fields.
     unknown: HashSet<&'a str>,
-    /// Whether the fields of previews are known.
-    preview: bool,
-    ignores_case: bool,
+    options: ShapeOptions,
 }
 
 /// The number of distinct unknown field names per object that get spelling suggestions.
 const MAX_SUGGESTED_NAMES: usize = 100;
 
 impl<'a> ShapeChecker<'a> {
-    fn new(tree: &'a Tree<'a>, preview: bool) -> Self {
-        Self { tree, problems: Vec::new(), unknown: HashSet::new(), preview, ignores_case: false }
+    fn new(tree: &'a Tree<'a>, options: ShapeOptions) -> Self {
+        Self { tree, problems: Vec::new(), unknown: HashSet::new(), options }
     }
 
     #[inline(always)]
@@ -221,9 +202,9 @@ impl<'a> ShapeChecker<'a> {
             let name = tree.key(entry.key);
             let path = path.field(name);
             let other_field = || {
-                if self.preview {
+                if self.options.has_preview_fields {
                     schema.preview_field(name)
-                } else if self.ignores_case {
+                } else if self.options.ignores_case {
                     schema.fields.iter().find(|field| field.name.eq_ignore_ascii_case(name))
                 } else {
                     None
@@ -243,7 +224,7 @@ impl<'a> ShapeChecker<'a> {
                 let kind = ShapeKind::UnknownField {
                     name: name.to_owned(),
                     owner: schema.name,
-                    crowd: !self.unknown.contains(name),
+                    is_one_of_many: !self.unknown.contains(name),
                 };
                 self.problem(kind, entry.value, Some(entry.key), tree.span(entry.key), &path);
             }
@@ -304,7 +285,3 @@ fn to_actual_value(value: NodeValue<'_>) -> ActualValue {
         NodeValue::String(_) | NodeValue::Null | NodeValue::Invalid => ActualValue::String,
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ActualValue as Found, ExpectedType as Expected};

@@ -8,7 +8,10 @@ const MAX_BYTES: usize = 512;
 const MAX_DISTANCE: usize = 5;
 
 /// The closest candidate that a typo could explain. Differences in case count least.
-pub fn near<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn near<'a>(
+    text: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
     measure_candidates(text, candidates)
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, candidate)| candidate)
@@ -24,7 +27,7 @@ pub(crate) fn near_miss<'a>(
 }
 
 /// Like [`near`], but returns `None` if several candidates are equally close.
-pub fn unique_closest_match<'a>(
+pub(crate) fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
@@ -112,7 +115,7 @@ fn may_be_near(text: &str, candidate: &str) -> bool {
 
 /// Whether two names differ only in case, or by one inserted, deleted, replaced or transposed
 /// letter.
-pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
+pub(crate) fn differs_by_one_typo(a: &str, b: &str) -> bool {
     a.len().abs_diff(b.len()) <= 4
         && a.len() <= MAX_BYTES
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
@@ -172,7 +175,7 @@ pub(crate) fn classify_typo(name: &str, intended: &str) -> Option<Typo> {
 /// Whether `name` is a typo of a region or zone. Different numbers or short words denote different
 /// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
-pub fn is_location_typo(name: &str, region: &str) -> bool {
+pub(crate) fn is_location_typo(name: &str, region: &str) -> bool {
     let name = name.to_lowercase();
     let region = region.to_lowercase();
     let parts = |text: &str, belongs: fn(char) -> bool| -> Vec<String> {
@@ -196,12 +199,6 @@ pub fn is_location_typo(name: &str, region: &str) -> bool {
 pub(crate) fn split_words(name: &str) -> impl Iterator<Item = &str> {
     name.split(|character: char| !character.is_ascii_alphabetic()).filter(|word| word.len() > 3)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    differs_by_one_typo as slip, is_location_typo as is_place_slip, unique_closest_match as only,
-};
 
 #[cfg(test)]
 mod tests {

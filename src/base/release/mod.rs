@@ -72,7 +72,7 @@ pub enum ReleaseEffect {
 
 impl GardenerRelease {
     /// The oldest release whose behaviour is known.
-    pub const OLDEST: Self = Self::new(134, 0);
+    pub(crate) const OLDEST: Self = Self::new(134, 0);
     /// The newest release whose behaviour was recorded. [`CHANGES`] also has later releases, as far
     /// as the documentation describes them.
     pub const NEWEST: Self = Self::new(table::RECORDED_MINOR, 0);
@@ -221,7 +221,7 @@ impl Behavior {
 
     /// The first minor release with the behaviour.
     #[must_use]
-    pub const fn since(self) -> GardenerRelease {
+    pub(crate) const fn since(self) -> GardenerRelease {
         self.change().release
     }
 

@@ -8,6 +8,8 @@ use super::text::is_inert;
 const MAX_DIGITS: usize = 5;
 /// A shorter word with digits is a name such as `arm64`.
 const MIN_GENERATED_LENGTH: usize = 7;
+/// A longer word is more likely to be a passphrase than part of a name.
+const MAX_NAME_LETTERS: usize = 12;
 const UNITS: [&str; 17] =
     ["", "%", "Ki", "Mi", "Gi", "Ti", "Pi", "k", "M", "G", "T", "P", "ms", "s", "m", "h", "d"];
 const PRERELEASE_WORDS: [&str; 7] = ["alpha", "beta", "dev", "gardener", "gen", "preview", "rc"];
@@ -17,6 +19,15 @@ const DATE: &str = "0000-00-00";
 /// Such a value is shown even if it comes from a Secret: a boolean, a variable, a version, a quantity, a duration or a date.
 pub(super) fn is_harmless(text: &str) -> bool {
     is_inert(text) || text == "null" || is_quantity(text) || is_version(text) || is_date(text)
+}
+
+/// Whether a text looks like `europe-west1-b`: words in lower case, each with at most two digits.
+pub(super) fn is_plain_name(text: &str) -> bool {
+    text.split(['-', '.']).all(|word| {
+        let letters = word.bytes().filter(u8::is_ascii_lowercase).count();
+        let digits = word.bytes().filter(u8::is_ascii_digit).count();
+        letters + digits == word.len() && letters <= MAX_NAME_LETTERS && digits <= 2
+    })
 }
 
 /// Finds the words of a comment that have both letters and digits, and are no names with dots.

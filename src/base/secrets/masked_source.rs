@@ -6,11 +6,12 @@ use std::ops::Range;
 
 use memchr::memmem;
 
-use super::forms::is_harmless;
+use super::forms::{is_harmless, is_plain_name};
 use super::spans::merge;
 use super::template_code::list_code;
 use super::unknown_values::{FileKind, find_unknown_values, subtract_ranges};
 use super::{HIDDEN, SecretSpans};
+use crate::base::model::schema::resembles_field;
 use crate::base::source::{KnownSecrets, Source, Span};
 
 pub(crate) struct MaskedSource<'s> {
@@ -84,7 +85,8 @@ impl<'s> MaskedSource<'s> {
                 }
                 continue;
             }
-            values = subtract_ranges(values, &[span.start..self.find_marked_end(span, rest)]);
+            let shown = span.start..self.find_marked_end(span, rest);
+            values = subtract_ranges(values, &[shown]);
         }
         values
     }
@@ -96,9 +98,12 @@ impl<'s> MaskedSource<'s> {
             && self.kind == FileKind::Manifest
             && !value.starts_with('{')
         {
-            // A misspelled field keeps its value.
+            // A misspelled field keeps its value, and so does an unknown one that has a name.
             let end = if value.starts_with('[') { "]{" } else { ",}" };
-            return span.end + 2 + value.find(|next| end.contains(next)).unwrap_or(value.len());
+            let length = value.find(|next| end.contains(next)).unwrap_or(value.len());
+            if resembles_field(written) || is_plain_name(&value[..length]) {
+                return span.end + 2 + length;
+            }
         }
         // The fields of a map are not marked themselves.
         let is_quoted = written.starts_with(['"', '\'']) && !written.contains("\": ");

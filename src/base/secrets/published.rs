@@ -11,9 +11,14 @@ use crate::base::source::{FileId, KnownSecrets, Source, Sources};
 use crate::base::yaml;
 
 impl Sources {
-    /// Returns the values of Secrets that have arrived in a file.
+    /// Returns the values of Secrets that a file has, or that have arrived in it.
     pub(crate) fn find_known_secrets(&self, file: FileId) -> KnownSecrets {
-        self.get(file).known_secrets.without(|value| self.is_profile_name(value))
+        let source = self.get(file);
+        let mut secrets = source.known_secrets.clone();
+        if source.rendered_from().is_none() && yaml::has_sops_metadata(source.text()) {
+            secrets.extend(self.list_rendered_secrets().values().to_vec());
+        }
+        secrets.without(|value| self.is_profile_name(value))
     }
 
     /// Returns the values of Secrets that have arrived in any rendered object.
@@ -36,6 +41,13 @@ impl Sources {
 
     fn is_profile_name(&self, value: &str) -> bool {
         self.iter().any(|(_, source)| source.list_profile_names().contains(value))
+    }
+}
+
+impl KnownSecrets {
+    /// Returns the name of an entry, unless it has a secret.
+    pub(crate) fn mask_name<'n>(&self, name: &'n str) -> &'n str {
+        if self.occur_in(name) { HIDDEN } else { name }
     }
 }
 

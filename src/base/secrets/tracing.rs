@@ -79,12 +79,11 @@ impl SecretInputs {
             }
             Value::String(text) if context.holds_credentials() => self.add_data(text),
             // An address or a script is recognized by its form wherever it arrives.
-            Value::String(text) => {
+            Value::String(text)
                 if context.classify(text) == Secrecy::Secret
-                    && ValueContext::default().classify(text) != Secrecy::Secret
-                {
-                    self.add_value(text);
-                }
+                    && ValueContext::default().classify(text) != Secrecy::Secret =>
+            {
+                self.add_value(text);
             }
             Value::Number(number) if context.holds_credentials() => {
                 self.add_value(&number.to_string());

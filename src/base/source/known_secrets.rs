@@ -4,6 +4,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use crate::base::sort::StableSort as _;
+
 /// A shorter value would be found inside unrelated ones.
 pub(crate) const MIN_SEARCHED_LENGTH: usize = 4;
 /// A report's own words are shorter than this, or have only letters.
@@ -18,7 +20,7 @@ impl KnownSecrets {
     pub(crate) fn extend(&mut self, mut values: Vec<String>) {
         values.extend_from_slice(self.values());
         values.retain(|value| !value.is_empty());
-        values.sort_unstable_by(|left, right| right.len().cmp(&left.len()).then(left.cmp(right)));
+        values.stable_sort_by(|left, right| right.len().cmp(&left.len()).then(left.cmp(right)));
         values.dedup();
         self.0 = (!values.is_empty()).then(|| values.into());
     }

@@ -40,10 +40,10 @@ pub struct Span {
 const OTHER_FILE_BIT: u32 = 1 << 31;
 
 /// The maximum size of a source file, in bytes.
-pub const LONGEST: u32 = OTHER_FILE_BIT - 1;
+pub(crate) const LONGEST: u32 = OTHER_FILE_BIT - 1;
 
 impl Span {
-    /// Creates a span. Offsets saturate at [`LONGEST`]; callers reject larger files.
+    /// Creates a span. Offsets saturate at `LONGEST`; callers reject larger files.
     #[must_use]
     pub fn new(start: usize, end: usize) -> Self {
         let clamp = |offset: usize| u32::try_from(offset).unwrap_or(LONGEST).min(LONGEST);

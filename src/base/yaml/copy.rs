@@ -10,7 +10,7 @@ use crate::base::source::Span;
 use crate::base::yaml::tree::{NodeId, NodeKind, NodeValue, Style, Tree};
 
 /// A step of the path of a [`ValueEdit`].
-pub trait EditStep: PartialEq {
+pub(crate) trait EditStep: PartialEq {
     /// The key, for a step into a mapping.
     fn key(&self) -> Option<&str>;
     /// The index in the original, for a step into a sequence. An index past the end appends.
@@ -18,7 +18,7 @@ pub trait EditStep: PartialEq {
 }
 
 /// A path and its new value: a scalar, an empty collection, or `None` to remove it.
-pub type ValueEdit<'e, S> = (&'e [S], Option<&'e Json>);
+pub(crate) type ValueEdit<'e, S> = (&'e [S], Option<&'e Json>);
 
 impl Tree<'_> {
     /// Copies the subtree at `root` with aliases expanded and `edits` applied.
@@ -26,7 +26,7 @@ impl Tree<'_> {
     /// `text` is the source of this tree, and `edits` must be sorted by path. An added value is
     /// located at the nearest enclosing key.
     #[must_use]
-    pub fn edited_copy<'s, S: EditStep>(
+    pub(crate) fn edited_copy<'s, S: EditStep>(
         &self,
         text: &'s str,
         root: NodeId,

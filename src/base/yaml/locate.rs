@@ -6,7 +6,7 @@ use super::{NodeId, NodeKind, Tree};
 
 /// A step into a collection, as it is written: aliases and merges are not followed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TreeStep {
+pub(crate) enum TreeStep {
     /// To the entry of a mapping with this key.
     Key(NodeId),
     /// To this element of a sequence.
@@ -16,7 +16,7 @@ pub enum TreeStep {
 impl Tree<'_> {
     /// The path to an offset. Children are in source order, so each step is a binary search.
     #[must_use]
-    pub fn way_to(&self, offset: u32) -> Vec<TreeStep> {
+    pub(crate) fn way_to(&self, offset: u32) -> Vec<TreeStep> {
         let mut steps = Vec::new();
         let mut node = self.root();
         while let Some((step, child)) = node.and_then(|node| self.step_towards(node, offset)) {
@@ -47,7 +47,7 @@ impl Tree<'_> {
 
     /// Whether `span` covers just a key, or a key and its scalar value.
     #[must_use]
-    pub fn is_entry(&self, span: Span) -> bool {
+    pub(crate) fn is_entry(&self, span: Span) -> bool {
         let steps = self.way_to(span.start);
         matches!(steps.last(), Some(TreeStep::Key(key)) if self.span(*key).start == span.start)
             && steps == self.way_to(span.end.saturating_sub(1))

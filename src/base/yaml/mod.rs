@@ -32,27 +32,31 @@ mod write;
 mod tests;
 
 pub(crate) use blocks::isolate_blocks;
-pub use comment::{Comment, all_comments, comments};
-pub use copy::{EditStep, ValueEdit};
+pub(crate) use comment::{Comment, all_comments, comments};
+pub(crate) use copy::EditStep;
 pub use decode::decode_text;
 pub(crate) use decode::decode_with_encoding;
 pub(crate) use json::looks_like_json;
-pub use locate::TreeStep;
+pub(crate) use locate::TreeStep;
 pub(crate) use masking::read_with_placeholders;
 pub(crate) use placeholder::{
     find_placeholders, may_have_markers, replace_placeholders, scan_placeholders,
 };
-pub use problem::{ProblemKind, SyntaxProblem};
-pub use resolve::base64;
+pub(crate) use problem::{ProblemKind, SyntaxProblem};
+pub(crate) use resolve::base64;
 pub(crate) use sops::has_sops_metadata;
 pub(crate) use template::mask_expressions;
-pub use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
-pub use text::TextError;
+pub(crate) use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
+pub(crate) use text::TextError;
 pub(crate) use text::detect_utf16;
-pub use to_json::JsonSizes;
-pub use tree::{Anchor, MappingEntry, Node, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
-pub use view::MappingEntries;
-pub use write::{AnnotationStep, annotate, write};
+pub(crate) use to_json::JsonSizes;
+pub use tree::NodeId;
+pub use tree::NodeKind;
+pub use tree::NodeValue;
+pub use tree::Tree;
+pub(crate) use tree::{MappingEntry, Style};
+pub use write::write;
+pub(crate) use write::{AnnotationStep, annotate};
 
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
@@ -79,7 +83,7 @@ pub struct YamlDocument<'s> {
 impl<'s> YamlDocument<'s> {
     /// An empty document that represents a file with an encoding error.
     #[must_use]
-    pub fn undecodable(text: &'s str, problem: TextError) -> Self {
+    pub(crate) fn undecodable(text: &'s str, problem: TextError) -> Self {
         let span = match problem {
             // Lossy decoding preserves offsets up to the first invalid byte.
             TextError::Utf8 { offset } => Span::at(offset),

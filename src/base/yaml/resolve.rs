@@ -168,7 +168,7 @@ pub(super) fn decode_binary(text: &str) -> Option<String> {
 /// Padded base64 as Go's standard encoding reads it: surplus bits of the last character are
 /// ignored.
 #[must_use]
-pub fn base64(text: impl Iterator<Item = u8>) -> Option<Vec<u8>> {
+pub(crate) fn base64(text: impl Iterator<Item = u8>) -> Option<Vec<u8>> {
     const CONFIG: GeneralPurposeConfig =
         GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true);
     const GO: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, CONFIG);

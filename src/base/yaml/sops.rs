@@ -4,7 +4,8 @@ use super::YamlDocument;
 
 /// Whether a text has the block that SOPS adds to each document that it encrypts.
 pub(crate) fn has_sops_metadata(text: &str) -> bool {
-    text.contains("sops") && super::read(text).iter().any(has_metadata)
+    memchr::memmem::find(text.as_bytes(), b"sops").is_some()
+        && super::read(text).iter().any(has_metadata)
 }
 
 fn has_metadata(document: &YamlDocument<'_>) -> bool {

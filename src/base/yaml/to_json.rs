@@ -63,7 +63,7 @@ impl Tree<'_> {
     /// A cheap test that the compact JSON is at most `bytes` long. Without aliases, one source byte
     /// expands to at most eight.
     #[must_use]
-    pub fn is_surely_within(&self, id: NodeId, bytes: u64) -> bool {
+    pub(crate) fn is_surely_within(&self, id: NodeId, bytes: u64) -> bool {
         self.side_tables().anchors.is_empty() && self.span(id).len() as u64 * 8 + 8 <= bytes
     }
 
@@ -76,7 +76,7 @@ impl Tree<'_> {
 
     /// The JSON sizes of this node and its large descendants.
     #[must_use]
-    pub fn json_sizes(&self, id: NodeId) -> JsonSizes {
+    pub(crate) fn json_sizes(&self, id: NodeId) -> JsonSizes {
         let mut large = Vec::new();
         let whole = self.size(id, &mut BTreeMap::new(), &mut |id, size| {
             if size >= LARGE {
@@ -150,7 +150,7 @@ impl Tree<'_> {
     /// The text of a number as kubectl would send it: `0x10` is `16`, `1_000` is `1000`. Empty for
     /// anything else.
     #[must_use]
-    pub fn number_text(&self, id: NodeId) -> String {
+    pub(crate) fn number_text(&self, id: NodeId) -> String {
         let id = self.target(id);
         if self.json
             && let NodeKind::Scalar { text, .. } = &self.node(id).kind
@@ -170,7 +170,7 @@ const LARGE: u64 = 128;
 
 /// The compact JSON size of a value and its large descendants.
 #[derive(Clone, Debug)]
-pub struct JsonSizes {
+pub(crate) struct JsonSizes {
     whole: u64,
     /// In the order of the nodes.
     large: Vec<(NodeId, u64)>,
@@ -179,13 +179,13 @@ pub struct JsonSizes {
 impl JsonSizes {
     /// The total size.
     #[must_use]
-    pub fn whole(&self) -> u64 {
+    pub(crate) fn whole(&self) -> u64 {
         self.whole
     }
 
     /// The size of a descendant.
     #[must_use]
-    pub fn of(&self, tree: &Tree<'_>, id: NodeId) -> u64 {
+    pub(crate) fn of(&self, tree: &Tree<'_>, id: NodeId) -> u64 {
         let target = tree.target(id);
         let position = self.large.binary_search_by_key(&target, |(id, _)| *id);
         match position.ok().and_then(|position| self.large.get(position)) {

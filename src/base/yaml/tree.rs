@@ -29,7 +29,7 @@ pub enum Style {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tag {
+pub(crate) struct Tag {
     /// The tag with its handle resolved: `tag:yaml.org,2002:int` for `!!int`, `!local` for
     /// `!local`.
     pub name: String,
@@ -37,7 +37,7 @@ pub struct Tag {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Anchor {
+pub(crate) struct Anchor {
     /// Its name, without `&`.
     pub name: String,
     pub span: Span,
@@ -644,13 +644,13 @@ impl<'s> Tree<'s> {
 
     /// How many nodes there are.
     #[must_use]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.nodes.len()
     }
 
     /// Whether there is no node.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.nodes.is_empty()
     }
 

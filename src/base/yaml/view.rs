@@ -51,19 +51,19 @@ impl Tree<'_> {
 
     /// The explicit tag of the node as written.
     #[must_use]
-    pub fn tag(&self, id: NodeId) -> Option<&Tag> {
+    pub(crate) fn tag(&self, id: NodeId) -> Option<&Tag> {
         self.side_tables().tags.get(&id)
     }
 
     /// The anchor of the node as written.
     #[must_use]
-    pub fn anchor(&self, id: NodeId) -> Option<&Anchor> {
+    pub(crate) fn anchor(&self, id: NodeId) -> Option<&Anchor> {
         self.side_tables().anchors.get(&id)
     }
 
     /// Whether the input is truncated inside this value.
     #[must_use]
-    pub fn is_open(&self, id: NodeId) -> bool {
+    pub(crate) fn is_open(&self, id: NodeId) -> bool {
         self.side_tables().open.contains(&id)
     }
 
@@ -166,7 +166,7 @@ impl Tree<'_> {
 
     /// Whether a list of the document has an element that is null.
     #[must_use]
-    pub fn has_null_items(&self) -> bool {
+    pub(crate) fn has_null_items(&self) -> bool {
         // Cached, because it is needed for every object of a potentially large List.
         *self.null_items.get_or_init(|| {
             self.all_items().iter().any(|item| self.value(*item) == NodeValue::Null)
@@ -198,7 +198,7 @@ impl Tree<'_> {
     }
 
     /// The entries that are overridden by a duplicate key.
-    pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
+    pub(crate) fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
         let effective =
             self.side_tables().effective.get(&self.target(id)).map_or(&[][..], Vec::as_slice);
         let pairs = match effective {
@@ -215,7 +215,7 @@ impl Tree<'_> {
 
     /// The effective entry of a map under a key, as the server sees keys.
     #[must_use]
-    pub fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
+    pub(crate) fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
         if !self.is_plain() {
             return self.find_entry(mapping, key);
         }

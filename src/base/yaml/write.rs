@@ -88,7 +88,7 @@ fn mark_invisible_characters(value: &Json) -> Json {
 /// Appends each comment to the line of its key or dash. Returns the text unchanged if the comments
 /// would alter its meaning.
 #[must_use]
-pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
+pub(crate) fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
     let value = parse_values(&text);
     let mut insertions: Vec<(usize, &str)> = Vec::new();
     if let Some(document) = read(&text).first()

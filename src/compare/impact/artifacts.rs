@@ -13,7 +13,7 @@ use crate::compare::impact::compatibility::MachineTypeGroup;
 use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
 use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
-    ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
+    ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
 };
 use crate::gardener::flavor_map::MapCell;
 use crate::gardener::matching::IndexedMachineType;
@@ -47,9 +47,9 @@ type FlavorChangeKey = (usize, bool, Option<&'static str>, Vec<ImpactCause>, Opt
 #[derive(Default)]
 struct ArtifactImpacts<'a> {
     /// Changes caused by selecting a different flavor. One impact covers several image versions.
-    by_flavor: BTreeMap<FlavorChangeKey, Change<'a>>,
+    by_flavor: BTreeMap<FlavorChangeKey, Impact<'a>>,
     /// Changes of `providerConfig`. One impact covers all machine types that are affected equally.
-    by_provider_config: Vec<Change<'a>>,
+    by_provider_config: Vec<Impact<'a>>,
 }
 
 /// Without flavors, the machine type's architecture selects the provider image.
@@ -64,7 +64,7 @@ fn find_lookup_cause(old: Option<&str>, new: Option<&str>) -> ImpactCause {
 pub(super) fn compare_artifacts<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     let old = comparison.old;
     let new = comparison.new;
@@ -198,12 +198,12 @@ fn build_artifact_change<'a>(
     machine: &MachineTypeGroup<'a>,
     version: (&'a str, &'a str),
     change: ArtifactChange<'a>,
-) -> Change<'a> {
+) -> Impact<'a> {
     let detail = match change.missing {
         Some(missing) => ImpactDetail::NoArtifact(missing, change.moves),
         None => ImpactDetail::Artifact(change.moves),
     };
-    let mut result = Change::new(detail, causes);
+    let mut result = Impact::new(detail, causes);
     result.machine_types.clone_from(&machine.names);
     result.images.push(version);
     result.flavor =

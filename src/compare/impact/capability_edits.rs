@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Change, ChangeValue};
+use super::{ChangeValue, Impact};
 use crate::base::revisions::Revisions;
 
 /// The name and values of a capability.
@@ -23,7 +23,7 @@ pub(crate) enum CapabilityEdit {
 }
 
 /// Returns the edits that a change of `machineCapabilities` stands for.
-pub(crate) fn list_capability_edits(change: &Change<'_>) -> Vec<CapabilityEdit> {
+pub(crate) fn list_capability_edits(change: &Impact<'_>) -> Vec<CapabilityEdit> {
     let (Some(ChangeValue::Capabilities(old)), Some(ChangeValue::Capabilities(new))) =
         (&change.before, &change.after)
     else {

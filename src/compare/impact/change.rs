@@ -16,7 +16,8 @@ use crate::gardener::provider::lookup::MissingArtifact;
 
 /// An edit, or a consequence of one. Whether it harms a Shoot is for the forecasts to decide.
 #[derive(Clone, Debug)]
-pub(crate) struct Change<'a> {
+#[non_exhaustive]
+pub struct Impact<'a> {
     pub what: ImpactDetail<'a>,
     /// The possible causes, most likely first.
     pub causes: Vec<ImpactCause>,
@@ -29,31 +30,33 @@ pub(crate) struct Change<'a> {
     /// Empty means all.
     pub regions: Vec<&'a str>,
     /// The property of the entry that `before` and `after` are the values of.
-    pub property: Option<&'static str>,
+    pub(crate) property: Option<&'static str>,
     pub before: Option<ChangeValue>,
     pub after: Option<ChangeValue>,
     /// The location in the old revision.
     pub old: Option<Place>,
     /// The location in the new revision.
     pub new: Option<Place>,
+    /// Whether `new` is only the place from which the entry was removed.
+    pub(crate) marks_removal: bool,
     /// The affected worker pools of the Shoots in the input.
     pub pools: Vec<AffectedPool<'a>>,
     /// The versions that an earlier expiration forces Shoots to, if none is in the input.
-    pub forced_targets: Vec<&'a str>,
+    pub(crate) forced_targets: Vec<&'a str>,
     /// The date by which a version is expired, if that has passed.
-    pub past_expiration: Option<Time>,
-    pub version_step: VersionStep,
-    pub flavor: Option<FlavorEffect>,
+    pub(crate) past_expiration: Option<Time>,
+    pub(crate) version_step: VersionStep,
+    pub(crate) flavor: Option<FlavorEffect>,
     /// Whether the flavor effect concerns only expired versions or unusable machine types.
-    pub is_out_of_service: bool,
+    pub(crate) is_out_of_service: bool,
     /// Whether the machine types could not boot what they had, and now get an image that runs, or none.
-    pub is_repair: bool,
+    pub(crate) is_repair: bool,
 }
 
-impl_detach!(Change {
+impl_detach!(Impact {
     what, entry, machine_types, volume_types, images, regions, pools, forced_targets;
     causes, property, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service,
-    is_repair
+    is_repair, marks_removal
 });
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
@@ -67,7 +70,7 @@ pub(crate) struct VersionStep {
 /// The harm that an impact does to the Shoots in [`Impact::pools`](super::Impact::pools).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Risk {
+pub(crate) struct Risk {
     /// The kind of harm.
     pub kind: RiskKind,
     /// The expiration date after which it occurs. `None` means immediately, or in the next
@@ -81,17 +84,11 @@ impl Risk {
         let date = (date > Time::MIN).then_some(date);
         Self { kind, date }
     }
-
-    /// Returns whether the harm occurs at or before `deadline`.
-    #[must_use]
-    pub fn occurs_by(self, deadline: Time) -> bool {
-        self.date.is_none_or(|date| date <= deadline)
-    }
 }
 
-/// The old or the new value of a [`Change`]. Displays in the notation of the JSON format.
+/// The old or the new value of an [`Impact`]. Displays in the notation of the JSON format.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ChangeValue {
+pub enum ChangeValue {
     /// A value that is only displayed.
     Text(String),
     Enabled(bool),
@@ -118,13 +115,13 @@ pub(crate) enum ChangeValue {
 
 /// The current classification of a version, and those that follow.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Lifecycle {
+pub struct Lifecycle {
     pub current: String,
     /// Each classification applies after its date.
     pub later: Vec<(Time, String)>,
 }
 
-impl<'a> Change<'a> {
+impl<'a> Impact<'a> {
     pub(crate) fn new(detail: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
         Self {
             what: detail,
@@ -139,6 +136,7 @@ impl<'a> Change<'a> {
             after: None,
             old: None,
             new: None,
+            marks_removal: false,
             pools: Vec::new(),
             forced_targets: Vec::new(),
             past_expiration: None,
@@ -158,7 +156,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    pub(crate) fn kind(&self) -> ImpactKind {
+    pub fn kind(&self) -> ImpactKind {
         self.what.kind()
     }
 
@@ -168,7 +166,7 @@ impl<'a> Change<'a> {
     }
 
     /// The kind of the affected entry.
-    pub(crate) fn list(&self) -> Option<ImpactEntryKind> {
+    pub fn list(&self) -> Option<ImpactEntryKind> {
         self.entry.as_ref().map(|entry| entry.list)
     }
 
@@ -176,7 +174,7 @@ impl<'a> Change<'a> {
         self.what.missing()
     }
 
-    pub(crate) fn rejection_scope(&self) -> Option<RejectionScope> {
+    pub fn rejection_scope(&self) -> Option<RejectionScope> {
         self.what.rejection_scope()
     }
 
@@ -197,7 +195,7 @@ impl<'a> Change<'a> {
         self.what.missing_upgrade_path()
     }
 
-    pub(crate) fn is_removed(&self) -> bool {
+    pub fn is_removed(&self) -> bool {
         self.what.is_removed()
     }
 

@@ -10,7 +10,7 @@ use crate::base::revisions::Revisions;
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
 use crate::compare::impact::revision::{machine_key, select_flavor, version_key};
 use crate::compare::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 
 use crate::gardener::matching::{self, ImageRequest, default_image};
@@ -37,7 +37,7 @@ pub(super) struct ImageVersionGroup<'a> {
 /// Returns the groups of machine types that both revisions have, and the impacts.
 pub(super) fn compare_compatibility<'a>(
     comparison: ProfileComparison<'_, 'a>,
-) -> (Vec<MachineTypeGroup<'a>>, Vec<Change<'a>>) {
+) -> (Vec<MachineTypeGroup<'a>>, Vec<Impact<'a>>) {
     let machines = group_machine_types(comparison.old, comparison.new);
     let versions = group_image_versions(comparison);
     // Changes that differ only in their machine types are merged.
@@ -145,7 +145,7 @@ fn compare_pair<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machine: &MachineTypeGroup<'a>,
     version: &ImageVersionGroup<'a>,
-) -> Option<Change<'a>> {
+) -> Option<Impact<'a>> {
     let old = comparison.old;
     let new = comparison.new;
     let vocabulary = comparison.vocabulary;
@@ -167,7 +167,7 @@ fn compare_pair<'a>(
     let causes = selection_causes(machine.changed, version.changed, vocabulary)
         .into_iter()
         .map(|cause| new.attribute_flavor_change(is, cause));
-    let mut change = Change::new(detail, causes.collect());
+    let mut change = Impact::new(detail, causes.collect());
     change.machine_types.clone_from(&machine.names);
     change.images.clone_from(&version.names);
     change.before = before;
@@ -195,7 +195,7 @@ fn compare_pair<'a>(
 fn compare_defaults<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machine: &MachineTypeGroup<'a>,
-) -> Vec<Change<'a>> {
+) -> Vec<Impact<'a>> {
     let ProfileComparison { old, new, now, .. } = comparison;
     let find_default = |revision: &ProfileRevision<'a>, index: usize, image: Option<&str>| {
         let machine = &revision.matcher.machines()[index];
@@ -229,7 +229,7 @@ fn compare_defaults<'a>(
             image.or_else(|| affected.first().map(|(image, _)| *image)).unwrap_or_default();
         let causes =
             comparison.default_causes(image_name, machine.names.first().copied(), &affected);
-        let mut change = Change::new(ImpactDetail::Default, causes);
+        let mut change = Impact::new(ImpactDetail::Default, causes);
         change.machine_types.clone_from(&machine.names);
         change.images = image.map(|name| (name, "")).into_iter().collect();
         change.entry = image.map(|name| ImpactEntry::new(ImpactEntryKind::MachineImage, name));

@@ -12,7 +12,7 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::compare::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, Lifecycle,
+    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, Lifecycle,
     ProfileRevision,
 };
 use crate::gardener::maintenance::just_after;
@@ -26,7 +26,7 @@ pub(super) fn compare_entries<'a>(
     edits: &ProfileEdits<'_>,
     vocabulary: &[ImpactCause],
     now: Time,
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     let regions = new.spec().regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions.filter(|name| old.offer.region(name).is_some()).collect();
@@ -72,8 +72,8 @@ pub(super) fn compare_entries<'a>(
 fn build_entry_change<'a>(
     detail: ImpactDetail<'a>,
     (list, (image, name)): (ImpactEntryKind, (&'a str, &'a str)),
-) -> Change<'a> {
-    let mut change = Change::new(detail, vec![ImpactCause::ChangedLists]);
+) -> Impact<'a> {
+    let mut change = Impact::new(detail, vec![ImpactCause::ChangedLists]);
     match list {
         ImpactEntryKind::ImageVersion => change.images.push((image, name)),
         ImpactEntryKind::MachineType => change.machine_types.push(name),
@@ -171,7 +171,7 @@ fn compare_capabilities<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     let before = &old.spec().machine_capabilities;
     let after = &new.spec().machine_capabilities;
@@ -223,7 +223,7 @@ pub(super) fn report_reordering<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     if !causes.contains(&ImpactCause::ReorderedVocabulary) {
         return;
@@ -246,7 +246,7 @@ fn build_capabilities_change<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-) -> Change<'a> {
+) -> Impact<'a> {
     let text = |profile: &CloudProfile<'_>| {
         let definitions = profile.machine_capabilities.iter().map(|definition| {
             let values = definition.values.iter().map(|value| value.value.to_owned());
@@ -256,7 +256,7 @@ fn build_capabilities_change<'a>(
             .then(|| ChangeValue::Capabilities(definitions.collect()))
     };
     let format = matches!(causes, [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]);
-    let mut change = Change::new(
+    let mut change = Impact::new(
         if format { ImpactDetail::Format } else { ImpactDetail::Vocabulary },
         causes.to_vec(),
     );

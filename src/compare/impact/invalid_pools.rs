@@ -9,7 +9,7 @@ use super::profile_entries::{find_rejected_entry, find_version};
 use super::revision::{machine_key, version_key};
 use super::risk::PoolRegression;
 use super::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision,
+    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision,
     RejectionScope,
 };
 use crate::analysis::forecast::Harm;
@@ -23,7 +23,7 @@ use crate::gardener::shoot::{RejectionCause, TypeName};
 pub(super) fn add_invalid_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     regressions: &[PoolRegression<'a>],
-    edits: &[Change<'a>],
+    edits: &[Impact<'a>],
     merger: &mut ChangeMerger<'a>,
 ) {
     let rejected = regressions.iter().filter_map(|located| {
@@ -80,7 +80,7 @@ fn describe_invalid_pool<'a>(
     comparison: ProfileComparison<'_, 'a>,
     located: &PoolRegression<'a>,
     cause: &RejectionCause<'a>,
-) -> Option<Change<'a>> {
+) -> Option<Impact<'a>> {
     use RejectionCause as Cause;
 
     let old = comparison.old;
@@ -107,7 +107,7 @@ fn describe_invalid_pool<'a>(
         _ => Some(RejectionScope::EveryUpdate),
     };
     let mut change =
-        Change::new(ImpactDetail::Impossible { refusal: rejection, gone: removed }, vec![edit]);
+        Impact::new(ImpactDetail::Impossible { refusal: rejection, gone: removed }, vec![edit]);
     let text = |text: String| Some(ChangeValue::Text(text));
     if let Some(pool) = located.pool()
         && (entry.list == ImpactEntryKind::ImageVersion

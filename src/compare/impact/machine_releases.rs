@@ -6,7 +6,7 @@ use super::compatibility::MachineTypeGroup;
 use super::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
 use super::repairs::list_repaired;
 use super::unknown_users::build_typical_pool;
-use super::{Change, ProfileRevision};
+use super::{Impact, ProfileRevision};
 use crate::analysis::forecast::{Component, Forecaster};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::version::Version;
@@ -17,7 +17,7 @@ use crate::gardener::shoot::ImageVersion;
 pub(super) fn compare_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
-    changes: &[Change<'a>],
+    changes: &[Impact<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
     let profiles = Revisions::new(comparison.old, comparison.new);
     let forecasters = profiles.map(|profile| profile.forecaster(comparison.now));

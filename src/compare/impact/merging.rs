@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use crate::base::model::natural::{compare_naturally, natural_all};
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{
-    AffectedPool, ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactKind,
+    AffectedPool, ArtifactReplacement, ChangeValue, Impact, ImpactCause, ImpactEntry, ImpactKind,
     MissingUpgradePath, RejectionScope,
 };
 
@@ -24,7 +24,7 @@ struct ImpactMergeKey<'a> {
     artifacts: Vec<ArtifactReplacement<'a>>,
 }
 
-fn merge_key<'a>(change: &Change<'a>) -> ImpactMergeKey<'a> {
+fn merge_key<'a>(change: &Impact<'a>) -> ImpactMergeKey<'a> {
     let is_merged = is_per_pool(change);
     let mut artifacts = change.moves().to_vec();
     artifacts.sort_unstable();
@@ -47,7 +47,7 @@ fn merge_key<'a>(change: &Change<'a>) -> ImpactMergeKey<'a> {
 }
 
 /// Whether the impact is computed per worker pool and merged afterwards.
-fn is_per_pool(change: &Change<'_>) -> bool {
+fn is_per_pool(change: &Impact<'_>) -> bool {
     matches!(change.kind(), ImpactKind::Impossible | ImpactKind::Maintenance)
 }
 
@@ -59,7 +59,7 @@ type TypeNames<'a> = (BTreeSet<&'a str>, BTreeSet<&'a str>);
 
 #[derive(Default)]
 pub(crate) struct ChangeMerger<'a> {
-    changes: Vec<Change<'a>>,
+    changes: Vec<Impact<'a>>,
     by_key: BTreeMap<ImpactMergeKey<'a>, usize>,
     /// The entries of NamespacedCloudProfiles that reordered capabilities affect.
     machine_types: BTreeSet<&'a str>,
@@ -68,7 +68,7 @@ pub(crate) struct ChangeMerger<'a> {
 
 impl<'a> ChangeMerger<'a> {
     /// Starts with the impacts of a parent profile.
-    pub(crate) fn from_parent(changes: Vec<Change<'a>>) -> Self {
+    pub(crate) fn from_parent(changes: Vec<Impact<'a>>) -> Self {
         let mut by_key = BTreeMap::new();
         for (index, change) in changes.iter().enumerate() {
             by_key.entry(merge_key(change)).or_insert(index);
@@ -80,8 +80,8 @@ impl<'a> ChangeMerger<'a> {
     /// its `own` entries remain in `child`.
     pub(crate) fn take_inherited(
         &mut self,
-        child: &mut Vec<Change<'a>>,
-        own: impl Fn(&Change<'a>) -> bool,
+        child: &mut Vec<Impact<'a>>,
+        own: impl Fn(&Impact<'a>) -> bool,
     ) {
         for change in std::mem::take(child) {
             let Some(change) = self.add_if(change, is_per_pool) else {
@@ -98,7 +98,7 @@ impl<'a> ChangeMerger<'a> {
         }
     }
 
-    pub(super) fn add(&mut self, change: Change<'a>) {
+    pub(super) fn add(&mut self, change: Impact<'a>) {
         self.add_if(change, |_| true);
     }
 
@@ -106,9 +106,9 @@ impl<'a> ChangeMerger<'a> {
     /// it.
     fn add_if(
         &mut self,
-        change: Change<'a>,
-        may_add: impl Fn(&Change<'a>) -> bool,
-    ) -> Option<Change<'a>> {
+        change: Impact<'a>,
+        may_add: impl Fn(&Impact<'a>) -> bool,
+    ) -> Option<Impact<'a>> {
         let key = merge_key(&change);
         match self.by_key.get(&key).and_then(|index| self.changes.get_mut(*index)) {
             Some(known) => {
@@ -131,7 +131,7 @@ impl<'a> ChangeMerger<'a> {
     }
 
     /// Returns the merged impacts in report order.
-    pub(crate) fn finish(mut self) -> Vec<Change<'a>> {
+    pub(crate) fn finish(mut self) -> Vec<Impact<'a>> {
         for change in &mut self.changes {
             if is_per_pool(change) {
                 deduplicate_names(change);
@@ -142,7 +142,7 @@ impl<'a> ChangeMerger<'a> {
                 change.images.extend(&self.images);
             }
         }
-        let mut changes: Vec<Change<'a>> = Vec::with_capacity(self.changes.len());
+        let mut changes: Vec<Impact<'a>> = Vec::with_capacity(self.changes.len());
         // Groups image versions that become incompatible with the same machine types.
         let mut by_incompatibility: HashMap<IncompatibilityKey<'a>, usize> = HashMap::new();
         for change in self.changes {
@@ -170,7 +170,7 @@ impl<'a> ChangeMerger<'a> {
 }
 
 /// Sorts and deduplicates the names in an impact.
-fn deduplicate_names(change: &mut Change<'_>) {
+fn deduplicate_names(change: &mut Impact<'_>) {
     sort_names(change);
     change.machine_types.dedup();
     change.volume_types.sort_unstable();
@@ -180,7 +180,7 @@ fn deduplicate_names(change: &mut Change<'_>) {
     change.images.dedup();
 }
 
-fn sort_names(change: &mut Change<'_>) {
+fn sort_names(change: &mut Impact<'_>) {
     change.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
     // Provider image changes refer to `images` by index.
     if change.moves().is_empty() {
@@ -189,7 +189,7 @@ fn sort_names(change: &mut Change<'_>) {
 }
 
 /// Lists the regions of affected worker pools first.
-fn list_used_regions_first(change: &mut Change<'_>) {
+fn list_used_regions_first(change: &mut Impact<'_>) {
     let used: BTreeSet<&str> = change.pools.iter().map(|pool| pool.region).collect();
     if change.regions.len() > 1 && !used.is_empty() {
         change.regions.stable_sort_by_key(|region| !used.contains(region));
@@ -200,7 +200,7 @@ fn list_used_regions_first(change: &mut Change<'_>) {
 }
 
 /// Merges the removal of an entry into the impact for the worker pools that it invalidates.
-pub(super) fn merge_removals(changes: &mut Vec<Change<'_>>) {
+pub(super) fn merge_removals(changes: &mut Vec<Impact<'_>>) {
     let mut removed: HashMap<ImpactEntry<'_>, usize> = HashMap::new();
     for (index, change) in changes.iter().enumerate() {
         if let (true, Some(entry)) = (change.is_removed(), &change.entry) {
@@ -223,7 +223,7 @@ pub(super) fn merge_removals(changes: &mut Vec<Change<'_>>) {
 }
 
 /// Drops property changes that an impact on invalidated worker pools already covers.
-fn drop_covered_changes(changes: &mut Vec<Change<'_>>) {
+fn drop_covered_changes(changes: &mut Vec<Impact<'_>>) {
     let mut reported: BTreeMap<(ImpactEntry<'_>, ImpactCause), TypeNames<'_>> = BTreeMap::new();
     for change in changes.iter().filter(|change| change.kind() == ImpactKind::Impossible) {
         if let (Some(entry), Some(cause)) = (&change.entry, change.causes.first()) {
@@ -251,8 +251,8 @@ fn drop_covered_changes(changes: &mut Vec<Change<'_>>) {
 }
 
 /// Sorts impacts by severity and entry, and their lists by name.
-pub(super) fn sort_changes(changes: &mut [Change<'_>]) {
-    let by_entry = |a: &Change<'_>, b: &Change<'_>| match (&a.entry, &b.entry) {
+pub(super) fn sort_changes(changes: &mut [Impact<'_>]) {
+    let by_entry = |a: &Impact<'_>, b: &Impact<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => {
             a.list.cmp(&b.list).then_with(|| natural_all([a.of, &a.name], [b.of, &b.name]))
         }

@@ -22,7 +22,6 @@ mod outline;
 mod pools;
 mod profile_entries;
 mod properties;
-mod released;
 mod releases;
 mod repairs;
 mod reused_images;
@@ -46,8 +45,11 @@ use crate::base::pool::impl_detach;
 use crate::base::pool::{Detach, TextPool};
 
 pub(crate) use capability_edits::{CapabilityEdit, list_capability_edits};
-pub use change::Risk;
-pub(crate) use change::{Change, ChangeValue, Lifecycle, VersionStep};
+pub use change::ChangeValue;
+pub use change::Impact;
+pub(crate) use change::Lifecycle;
+pub(crate) use change::Risk;
+pub(crate) use change::VersionStep;
 pub(crate) use entries::format_lifecycle;
 pub(crate) use flavor_edits::FlavorEdit;
 pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
@@ -55,20 +57,20 @@ pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use losses::ProfileLoss;
 pub(crate) use merging::ChangeMerger;
 pub(crate) use outline::ProfileOutline;
-pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
     DateOverride, ReleaseEffect, ReleaseEffectKind, ReleaseImpact, merge_release_impacts,
     name_machine_types,
 };
-pub use revision::ProfileRevision;
+pub(crate) use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
 pub(crate) use selections::find_unchanged_selection;
 pub(crate) use shared::{ImageResults, ProviderResults, SharedResults, SpecResults};
-pub use shoots::ShootRevision;
+pub(crate) use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
 pub(crate) use unknown_users::find_potential_risk;
-pub use users::{AffectedPool, ReferencingShoot};
+pub use users::AffectedPool;
+pub(crate) use users::ReferencingShoot;
 
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -154,7 +156,7 @@ pub struct MissingUpgradePath<'a> {
 
 impl_detach!(MissingUpgradePath { kubernetes; fault, in_place });
 
-/// The variants of [`ImpactDetail`] without their details, from most to least severe.
+/// The kinds of impact, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ImpactKind {
     Impossible,
@@ -406,7 +408,7 @@ impl<'a> ImpactDetail<'a> {
 /// What the edit of one object does.
 #[derive(Debug, Default)]
 pub(crate) struct ObjectImpact<'a> {
-    pub changes: Vec<Change<'a>>,
+    pub changes: Vec<Impact<'a>>,
     pub risks: Vec<ShootRisk<'a>>,
     pub updates: Vec<ShootUpdate<'a>>,
     pub releases: Vec<ReleaseImpact<'a>>,
@@ -482,13 +484,3 @@ pub(crate) fn profile_changes<'a>(
         profile: Some(new.outline()),
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AffectedPool as PoolUse, ArtifactReplacement as Moved, ImpactCause as Cause,
-    ImpactDetail as What, ImpactEntry as Entry, ImpactEntryKind as List, ImpactKind as Kind,
-    ImpactMerger as United, MissingUpgradePath as Stuck, ProfileRevision as Side,
-    ReferencingShoot as User, RejectionScope as Refusal, ShootRevision as OfShoot,
-    compare_profiles as compare,
-};

@@ -12,7 +12,7 @@ use super::losses::retain_losing_types;
 use super::lost_properties::list_lost_properties;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
 use super::reused_images::find_reused_image;
-use super::{Change, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
+use super::{FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::shared_images::{MappedVersion, find_newly_shared_images};
@@ -33,13 +33,13 @@ struct Baseline<'c, 'a> {
 /// have none. An existing version whose provider images change is compared with its old revision.
 pub(super) fn compare_new_versions<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    changes: &mut [Change<'a>],
+    changes: &mut [Impact<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
     let ProfileComparison { old, new, edits, vocabulary, now, .. } = comparison;
-    let is_addition = |change: &Change<'_>| {
+    let is_addition = |change: &Impact<'_>| {
         (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::ImageVersion))
     };
-    let is_relevant = |change: &&Change<'_>| {
+    let is_relevant = |change: &&Impact<'_>| {
         is_addition(change)
             || matches!(change.kind(), ImpactKind::Artifact | ImpactKind::Compatible)
     };
@@ -108,7 +108,7 @@ pub(super) fn compare_new_versions<'a>(
 /// preview that already lacks it, so it is compared with the last version that was no preview.
 fn compare_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    changes: &[Change<'a>],
+    changes: &[Impact<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
     let ProfileComparison { old, new, now, .. } = comparison;
     let was_preview = |name: &ImageVersion<'a>| {

@@ -22,7 +22,7 @@ use crate::compare::impact::unknown_users::add_forced_targets;
 use crate::compare::impact::updates::{PoolUpdate, add_update_changes};
 use crate::compare::impact::users::{AffectedPool, ReferencingShoot};
 use crate::compare::impact::{
-    Change, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision,
+    Impact, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision,
     ProviderResults, ShootRisk, ShootUpdate,
 };
 use crate::gardener::maintenance::{Cluster, MaintainedPool};
@@ -48,7 +48,7 @@ struct PoolIndex<'a> {
 }
 
 impl<'a> PoolIndex<'a> {
-    fn new(changes: &[Change<'a>]) -> Self {
+    fn new(changes: &[Impact<'a>]) -> Self {
         let mut index =
             Self { images: HashSet::new(), pairs: BTreeMap::new(), entries: BTreeMap::new() };
         for change in changes {
@@ -133,7 +133,7 @@ impl<'a> PoolIndex<'a> {
     /// A pool keeps its flavor if its region lacks the one that was, or now is, preferred.
     fn find_with_changed_flavor(
         &self,
-        change: &Change<'a>,
+        change: &Impact<'a>,
         comparison: ProfileComparison<'_, 'a>,
     ) -> Vec<AffectedPool<'a>> {
         let profiles = Revisions::new(comparison.old, comparison.new);
@@ -160,7 +160,7 @@ impl<'a> PoolIndex<'a> {
     /// The worker pools that a change affects.
     fn find_affected(
         &self,
-        change: &Change<'a>,
+        change: &Impact<'a>,
         comparison: ProfileComparison<'_, 'a>,
     ) -> Vec<AffectedPool<'a>> {
         use ImpactEntryKind as Kind;
@@ -197,7 +197,7 @@ impl<'a> PoolIndex<'a> {
     }
 
     /// The worker pools in the regions where the provider image changes.
-    fn find_with_changed_artifact(&self, change: &Change<'a>) -> Vec<AffectedPool<'a>> {
+    fn find_with_changed_artifact(&self, change: &Impact<'a>) -> Vec<AffectedPool<'a>> {
         let mut users = Vec::new();
         for moves in change.moves().chunk_by(|a, b| a.image == b.image) {
             let Some(&image) = change.images.get(moves[0].image) else {
@@ -218,7 +218,7 @@ pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
     provider: Option<&ProviderResults>,
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) -> ObjectImpact<'a> {
     if users.is_empty() {
         add_forced_targets(comparison, changes);
@@ -322,7 +322,7 @@ fn apply_defaults<'a>(
 }
 
 /// Adds the pools that maintenance first updates to a version without an upgrade path.
-fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Change<'a>]) {
+fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Impact<'a>]) {
     let arrivals = regressions.iter().filter_map(|located| match located.regression.harm {
         Harm::NoUpgradePath(update, _)
             if update.component.find_version(&located.cluster) != Some(update.from) =>

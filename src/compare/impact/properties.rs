@@ -11,7 +11,7 @@ use crate::base::model::quantity::Quantity;
 use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::compare::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 
 /// The entry name for `spec.type`.
@@ -32,8 +32,8 @@ impl ChangedProperty {
         self,
         profiles: Revisions<&ProfileRevision<'a>>,
         entry: ImpactEntry<'a>,
-    ) -> Change<'a> {
-        let mut change = Change::new(ImpactDetail::Changed, vec![self.cause]);
+    ) -> Impact<'a> {
+        let mut change = Impact::new(ImpactDetail::Changed, vec![self.cause]);
         let Revisions { old: (before, old_span), new: (after, new_span) } = self.sides;
         change.property = self.name;
         change.before = Some(ChangeValue::Text(before));
@@ -49,7 +49,7 @@ pub(super) fn compare_properties<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     edits: &ProfileEdits<'_>,
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     let profiles = Revisions::new(old, new);
     for (&name, &index) in new.machines.iter().filter(|(name, _)| edits.may_change_entry(name)) {
@@ -121,7 +121,7 @@ pub(super) fn compare_properties<'a>(
 
 /// Compares the profile-wide settings that admission checks on Shoot updates
 /// (`docs/gardener/shoot.md#admission-of-updates`).
-fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mut Vec<Change<'a>>) {
+fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mut Vec<Impact<'a>>) {
     let provider_types = revisions.map(|revision| {
         let name = revision.spec().provider_type;
         let value = (!name.is_empty()).then(|| ChangeValue::Text((*name).to_owned()));
@@ -145,7 +145,7 @@ fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mu
         let (before, old) = settings.old;
         let (after, new) = settings.new;
         if before != after {
-            let mut change = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+            let mut change = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
             change.entry = Some(ImpactEntry::new(kind, name));
             change.before = before;
             change.after = after;
@@ -267,7 +267,7 @@ fn compare_availability<'a>(
     profiles: Revisions<&ProfileRevision<'a>>,
     zones: Revisions<&Zone<'a>>,
     region: &'a str,
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     let Revisions { old, new } = profiles;
     let before = zones.old;

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::{Change, ImpactKind};
+use super::{Impact, ImpactKind};
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
 use crate::gardener::shoot::ImageVersion;
@@ -12,7 +12,7 @@ use crate::gardener::shoot::ImageVersion;
 pub(super) fn mark_repairs<'a>(
     comparison: ProfileComparison<'_, 'a>,
     trust: EditTrust,
-    changes: &mut Vec<Change<'a>>,
+    changes: &mut Vec<Impact<'a>>,
 ) {
     if !changes.iter().any(may_repair) {
         return;
@@ -46,7 +46,7 @@ pub(super) fn mark_repairs<'a>(
             change.is_repair = true;
         } else if !repaired.is_empty() {
             change.machine_types = others;
-            parts.push(Change { machine_types: repaired, is_repair: true, ..change.clone() });
+            parts.push(Impact { machine_types: repaired, is_repair: true, ..change.clone() });
         }
     }
     changes.append(&mut parts);
@@ -54,7 +54,7 @@ pub(super) fn mark_repairs<'a>(
 
 /// Lists the machine types for which a change to `version` is a repair.
 pub(super) fn list_repaired<'a>(
-    changes: &[Change<'a>],
+    changes: &[Impact<'a>],
     version: ImageVersion<'_>,
 ) -> HashSet<&'a str> {
     let mut repaired = HashSet::new();
@@ -66,7 +66,7 @@ pub(super) fn list_repaired<'a>(
     repaired
 }
 
-fn may_repair(change: &Change<'_>) -> bool {
+fn may_repair(change: &Impact<'_>) -> bool {
     matches!(change.kind(), ImpactKind::Incompatible | ImpactKind::Flavor | ImpactKind::Artifact)
         && !change.machine_types.is_empty()
         && !change.images.is_empty()

@@ -24,7 +24,7 @@ use crate::gardener::shoot::ProfileCatalog;
 
 /// One revision of a profile, with indexes for lookups by name.
 #[derive(Debug)]
-pub struct ProfileRevision<'a> {
+pub(crate) struct ProfileRevision<'a> {
     pub usable: &'a EffectiveProfile<'a>,
     pub matcher: &'a Matcher<'a, 'a>,
     /// The provider images, if the provider is known and `providerConfig` is readable.
@@ -44,7 +44,11 @@ pub struct ProfileRevision<'a> {
 impl<'a> ProfileRevision<'a> {
     /// Prepares a profile for comparison as of `now`.
     #[must_use]
-    pub fn new(profile: &'a EffectiveProfile<'a>, matcher: &'a Matcher<'a, 'a>, now: Time) -> Self {
+    pub(crate) fn new(
+        profile: &'a EffectiveProfile<'a>,
+        matcher: &'a Matcher<'a, 'a>,
+        now: Time,
+    ) -> Self {
         let mut machines = BTreeMap::new();
         let mut versions = BTreeMap::new();
         for (index, machine) in matcher.machines().iter().enumerate() {

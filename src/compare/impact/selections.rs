@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
 use super::{
-    Change, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision,
+    FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision,
 };
 use crate::analysis::messages::flavors::name_selection;
 use crate::base::model::lifecycle::Classification;
@@ -29,7 +29,7 @@ struct Pair<'c, 'a> {
 
 impl<'c, 'a> Pair<'c, 'a> {
     /// Returns the first combination that a change names. All of them have the same selection.
-    fn find(profile: &'c ProfileRevision<'a>, change: &Change<'a>) -> Option<Self> {
+    fn find(profile: &'c ProfileRevision<'a>, change: &Impact<'a>) -> Option<Self> {
         let machine = profile.machines.get(change.machine_types.first()?)?;
         let version = profile.versions.get(change.images.first()?)?;
         let matcher = profile.matcher;
@@ -69,7 +69,7 @@ struct EffectFinder<'c, 'a> {
 /// Sets the flavor effect of the changes that have one, apart from new versions.
 pub(super) fn add_flavor_effects<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    changes: &mut [Change<'a>],
+    changes: &mut [Impact<'a>],
 ) {
     let finder = EffectFinder::new(comparison, changes);
     for (position, change) in changes.iter_mut().enumerate() {
@@ -98,7 +98,7 @@ pub(super) fn add_flavor_effects<'a>(
 
 /// Returns [`FlavorEffect::Unchanged`] if none of a profile's `changes` alters what a machine type gets.
 pub(crate) fn find_unchanged_selection(
-    changes: &[Change<'_>],
+    changes: &[Impact<'_>],
     are_images_known: bool,
 ) -> Option<FlavorEffect> {
     let keeps_images = changes.iter().all(|change| match change.kind() {
@@ -113,7 +113,7 @@ pub(crate) fn find_unchanged_selection(
 }
 
 /// Marks the edits to `machineCapabilities` if every machine type keeps what it gets.
-pub(super) fn mark_unchanged_selection(profile: &ProfileRevision<'_>, changes: &mut [Change<'_>]) {
+pub(super) fn mark_unchanged_selection(profile: &ProfileRevision<'_>, changes: &mut [Impact<'_>]) {
     let effect = find_unchanged_selection(changes, profile.catalog.is_some());
     for change in changes.iter_mut().filter(|change| change.kind() == ImpactKind::Vocabulary) {
         change.flavor.clone_from(&effect);
@@ -121,7 +121,7 @@ pub(super) fn mark_unchanged_selection(profile: &ProfileRevision<'_>, changes: &
 }
 
 impl<'c, 'a> EffectFinder<'c, 'a> {
-    fn new(comparison: ProfileComparison<'c, 'a>, changes: &[Change<'a>]) -> Self {
+    fn new(comparison: ProfileComparison<'c, 'a>, changes: &[Impact<'a>]) -> Self {
         let ProfileComparison { old, new, .. } = comparison;
         let layouts = Revisions::new(old, new).map(|profile| profile.matcher.layout());
         let redefined = (0..layouts.new.capabilities()).filter(|index| {
@@ -150,7 +150,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         Self { comparison, redefined: redefined.collect(), replaced, previous_users }
     }
 
-    fn is_out_of_service(&self, change: &Change<'a>) -> bool {
+    fn is_out_of_service(&self, change: &Impact<'a>) -> bool {
         let ProfileComparison { new, now, .. } = self.comparison;
         let mut machines = change.machine_types.iter().filter_map(|name| new.machines.get(name));
         let mut versions = change.images.iter().filter_map(|version| new.versions.get(version));
@@ -158,7 +158,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
             || versions.all(|index| new.matcher.current(*index, now) == Classification::Expired)
     }
 
-    fn find_pairs(&self, change: &Change<'a>) -> Option<Revisions<Pair<'c, 'a>>> {
+    fn find_pairs(&self, change: &Impact<'a>) -> Option<Revisions<Pair<'c, 'a>>> {
         let profiles = Revisions::new(self.comparison.old, self.comparison.new);
         profiles.map(|profile| Pair::find(profile, change)).transpose()
     }
@@ -168,7 +168,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         FlavorPairing::new(matcher, pairs.old.version, pairs.new.version, &self.redefined)
     }
 
-    fn find_default_flavor(&self, change: &Change<'a>) -> Option<String> {
+    fn find_default_flavor(&self, change: &Impact<'a>) -> Option<String> {
         let profile = self.comparison.new;
         let matcher = profile.matcher;
         let machine = &matcher.machines()[*profile.machines.get(change.machine_types.first()?)?];
@@ -187,7 +187,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         }
     }
 
-    fn explain_gain(&self, change: &Change<'a>) -> Option<FlavorEffect> {
+    fn explain_gain(&self, change: &Impact<'a>) -> Option<FlavorEffect> {
         let pairs = self.find_pairs(change)?;
         let name = pairs.new.name();
         let is_new_flavor = match pairs.new.flavor() {
@@ -201,7 +201,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         })
     }
 
-    fn compare_flavors(&self, change: &Change<'a>) -> Option<FlavorEffect> {
+    fn compare_flavors(&self, change: &Impact<'a>) -> Option<FlavorEffect> {
         let pairs = self.find_pairs(change)?;
         let matcher = self.comparison.new.matcher;
         let pairing = self.pair_flavors(pairs);
@@ -241,7 +241,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         })
     }
 
-    fn keeps_provider_images(&self, change: &Change<'a>, pair: Pair<'_, 'a>) -> bool {
+    fn keeps_provider_images(&self, change: &Impact<'a>, pair: Pair<'_, 'a>) -> bool {
         let ProfileComparison { old, new, maps, .. } = self.comparison;
         let map = maps.for_provider_images(Revisions::new(old, new)).new;
         change.images.iter().all(|version| {
@@ -256,7 +256,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
     }
 
     /// Replacing a provider image with a new one is an ordinary edit, and has no flavor effect.
-    fn explain_replacement(&self, position: usize, change: &Change<'a>) -> Option<FlavorEffect> {
+    fn explain_replacement(&self, position: usize, change: &Impact<'a>) -> Option<FlavorEffect> {
         let pairs = self.find_pairs(change)?;
         let architectures =
             pairs.map(|pair| pair.machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE));

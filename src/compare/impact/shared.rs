@@ -7,7 +7,7 @@ use super::compatibility::{MachineTypeGroup, compare_compatibility};
 use super::maps::ComparedMaps;
 use super::revision::classify_capability_changes;
 use super::upgrade_paths::compare_image_paths;
-use super::{Change, ProfileLoss, ProfileRevision, ReleaseImpact};
+use super::{Impact, ProfileLoss, ProfileRevision, ReleaseImpact};
 use crate::analysis::forecast::{ImageUseCache, ProfileEdits};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -16,8 +16,8 @@ use crate::base::revisions::Revisions;
 /// Profiles that inherit all of these can use the same instance.
 pub(crate) struct ImageResults<'a> {
     /// `None` if the edits cannot change it.
-    pub(super) compatibility: Option<(Vec<MachineTypeGroup<'a>>, Vec<Change<'a>>)>,
-    pub(super) upgrade_paths: Vec<Change<'a>>,
+    pub(super) compatibility: Option<(Vec<MachineTypeGroup<'a>>, Vec<Impact<'a>>)>,
+    pub(super) upgrade_paths: Vec<Impact<'a>>,
 }
 
 impl<'a> ImageResults<'a> {
@@ -42,7 +42,7 @@ pub(crate) struct SpecResults<'a> {
     /// Unused if [`SharedResults::images`] is set.
     pub(super) images: OnceLock<ImageResults<'a>>,
     /// The changes, and how the new versions differ from their predecessors.
-    pub(super) changes: OnceLock<(Vec<Change<'a>>, Vec<ReleaseImpact<'a>>)>,
+    pub(super) changes: OnceLock<(Vec<Impact<'a>>, Vec<ReleaseImpact<'a>>)>,
     pub(super) losses: OnceLock<Vec<ProfileLoss<'a>>>,
     pub(super) releases: OnceLock<Vec<ReleaseImpact<'a>>>,
 }

@@ -1,7 +1,7 @@
 //! Warns about the changes to a profile whose Shoots are not in the input, and so have no forecast.
 
 use super::causes::ProfileComparison;
-use super::{Change, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision, Risk, ShootRisk};
+use super::{Impact, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision, Risk, ShootRisk};
 use crate::analysis::forecast::Component;
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
@@ -16,7 +16,7 @@ use crate::gardener::shoot::ImageVersion;
 /// Finds the targets of the versions that expire earlier, for a Shoot without special requirements.
 pub(super) fn add_forced_targets<'a>(
     ProfileComparison { new, now, .. }: ProfileComparison<'_, 'a>,
-    changes: &mut [Change<'a>],
+    changes: &mut [Impact<'a>],
 ) {
     let forecaster = new.forecaster(now);
     for change in changes {
@@ -87,7 +87,7 @@ pub(super) fn build_typical_pool<'a>(
 }
 
 /// Returns the harm that a change would do to any Shoot that uses its entry.
-pub(crate) fn find_potential_risk<'a>(change: &Change<'a>) -> Option<ShootRisk<'a>> {
+pub(crate) fn find_potential_risk<'a>(change: &Impact<'a>) -> Option<ShootRisk<'a>> {
     let entry = change.entry.as_ref()?;
     let version = || format_version((entry.of, &entry.name));
     let (risk, effect) = match &change.what {

@@ -5,7 +5,7 @@ use super::merging::ChangeMerger;
 use super::profile_entries::{find_version, version_entry};
 use super::risk::PoolRegression;
 use super::{
-    AffectedPool, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
+    AffectedPool, ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
 };
 use crate::analysis::forecast::{Component, Harm, NextUpdate, UpdateChange};
 use crate::analysis::messages::group_by_key;
@@ -55,9 +55,9 @@ impl<'a> PoolUpdate<'a> {
 }
 
 /// Returns a change with the old and the new result, but without causes and pools.
-pub(super) fn describe_update<'a>(update: &UpdateChange<'a>) -> Change<'a> {
+pub(super) fn describe_update<'a>(update: &UpdateChange<'a>) -> Impact<'a> {
     let missing = update.new.as_ref().and_then(NextUpdate::missing);
-    let mut change = Change::new(ImpactDetail::Maintenance(missing.cloned()), Vec::new());
+    let mut change = Impact::new(ImpactDetail::Maintenance(missing.cloned()), Vec::new());
     change.entry = Some(version_entry(update.from));
     change.before = update.old.as_ref().map(describe_result);
     change.after = update.new.as_ref().map(describe_result);
@@ -99,7 +99,7 @@ pub(super) fn add_update_changes<'a>(
 fn explain_update<'a>(
     comparison: ProfileComparison<'_, 'a>,
     update: &PoolUpdate<'a>,
-) -> Change<'a> {
+) -> Impact<'a> {
     let machine_type = update.machine_type;
     let update = &update.change;
     let (image, from) = update.from;

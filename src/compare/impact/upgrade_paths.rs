@@ -9,7 +9,7 @@ use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::causes::ProfileComparison;
 use crate::compare::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
+    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
     MissingUpgradePath, ProfileRevision,
 };
 use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
@@ -89,13 +89,13 @@ fn group_kubernetes_versions<'a>(
 
 pub(super) fn compare_kubernetes_paths<'a>(
     comparison: ProfileComparison<'_, 'a>,
-) -> Vec<Change<'a>> {
+) -> Vec<Impact<'a>> {
     compare_dead_ends(comparison, &|revision| {
         revision.maintenance.kubernetes_dead_ends(comparison.now, Time::MAX)
     })
 }
 
-pub(super) fn compare_image_paths<'a>(comparison: ProfileComparison<'_, 'a>) -> Vec<Change<'a>> {
+pub(super) fn compare_image_paths<'a>(comparison: ProfileComparison<'_, 'a>) -> Vec<Impact<'a>> {
     // Any version that is not known may be the target of an update.
     if comparison.new.usable.find_synchronized_images().is_some() {
         return Vec::new();
@@ -111,7 +111,7 @@ pub(super) fn compare_image_paths<'a>(comparison: ProfileComparison<'_, 'a>) -> 
 fn compare_dead_ends<'a>(
     comparison: ProfileComparison<'_, 'a>,
     find: &dyn Fn(&ProfileRevision<'a>) -> Vec<DeadEndVersion<'a>>,
-) -> Vec<Change<'a>> {
+) -> Vec<Impact<'a>> {
     let old = comparison.old;
     let new = comparison.new;
     let before = index_dead_ends(old, find(old));
@@ -178,7 +178,7 @@ fn compare_dead_ends<'a>(
             };
             let detail =
                 ImpactDetail::Stuck(MissingUpgradePath { fault: failure, in_place, kubernetes });
-            let mut change = Change::new(detail, causes);
+            let mut change = Impact::new(detail, causes);
             change.machine_types = affected;
             if list == ImpactEntryKind::ImageVersion {
                 change.images.push((image, version));

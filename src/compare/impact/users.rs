@@ -47,7 +47,7 @@ impl<'a> AffectedPool<'a> {
 
 /// A Shoot that references the same profile in both revisions.
 #[derive(Clone, Copy, Debug)]
-pub struct ReferencingShoot<'a> {
+pub(crate) struct ReferencingShoot<'a> {
     /// The old revision.
     pub old: &'a DecodedObject<'a>,
     /// The new revision.

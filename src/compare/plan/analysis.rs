@@ -21,8 +21,8 @@ use super::rejections::repeated_errors::{self, drop_effects_of_rejected_removals
 use super::results::diagnostics::{Diagnostic, Diagnostics};
 use super::results::rendering::account_for_rendering;
 use super::{
-    ChangedObject, Comparison, Diff, NodePlan, ObjectDetails, OpenQuestion, ServerDryRun,
-    fold_shared_mistakes, neighbors,
+    ChangedObject, Comparison, NodePlan, OpenQuestion, ServerDryRun, fold_shared_mistakes,
+    neighbors,
 };
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
@@ -32,7 +32,6 @@ use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::progress::Step;
-use crate::base::reported::{Reported, to_released};
 use crate::base::revisions::Revisions;
 use crate::compare::impact::CompareOptions;
 use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
@@ -42,8 +41,6 @@ use crate::gardener::flavor_map::comparison::EditTrust;
 /// Owns what the result of [`analyze_pairs`] borrows.
 #[derive(Default)]
 pub(super) struct AnalysisStorage<'a> {
-    /// See [`ComparedRevisions::keeps_merged_children`].
-    pub keeps_merged_children: bool,
     simulation: SimulationStorage<'a>,
     compared: Option<ComparedRevisions<'a>>,
     impacts: ImpactStorage<'a>,
@@ -65,11 +62,11 @@ struct ImpactStorage<'a> {
 
 /// What the simulated API server makes of a change.
 struct SimulatedChange<'a> {
-    rejections: Vec<Reported>,
+    rejections: Vec<Finding>,
     diagnostics: Diagnostics,
     decisions: Decisions,
     /// The findings that the change has no part in.
-    existing: Vec<Reported>,
+    existing: Vec<Finding>,
     outdated: &'a OutdatedExports<'a>,
     /// The exports as they are once the base is deployed.
     exports: &'a [DecodedObject<'a>],
@@ -84,7 +81,7 @@ pub(super) fn analyze_pairs<'a>(
     trust: EditTrust,
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut AnalysisStorage<'a>,
-) -> (Comparison<'a>, Vec<Reported>) {
+) -> (Comparison<'a>, Vec<Finding>) {
     let _step = Step::start("comparing");
     let sources = paired.sources;
     let pairs = &paired.pairs[..];
@@ -115,14 +112,13 @@ pub(super) fn analyze_pairs<'a>(
         snapshots,
         sources,
         settings,
-        keeps_merged_children: storage.keeps_merged_children,
         options: CompareOptions { now: settings.now, trust },
     });
     let after = &compared.snapshots.new;
     let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
     sort_missing_profiles(pairs, &recreated, after, &mut gaps.unknown, &mut gaps.notes);
     open.extend(open_questions::find_open_questions(pairs, compared));
-    let explained: &[Reported] = match extent {
+    let explained: &[Finding] = match extent {
         ComparisonExtent::Deployment => {
             open.extend(find_unreadable_values(pairs, compared, &[], None));
             &[]
@@ -134,41 +130,41 @@ pub(super) fn analyze_pairs<'a>(
             &rejected
         }
     };
-    let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
-    add_project_users(&objects, &mut details, pairs, compared, explained);
-    drop_effects_of_rejected_removals(&mut objects, &mut details, compared, explained);
+    let mut objects = compute_impacts(compared, pairs, &mut storage.impacts);
+    add_project_users(&mut objects, pairs, compared, explained);
+    drop_effects_of_rejected_removals(&mut objects, compared, explained);
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
     nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
-    add_hazards(&planned, compared, &nodes, &rejected, &objects, &mut details);
-    nodes.mark_explained(&mut objects, &mut details, after);
-    recreated.add_edits(&mut objects, &mut details, settings);
-    added_profiles::list_extensions(&objects, &mut details, compared);
-    repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
+    add_hazards(&planned, compared, &nodes, &rejected, &mut objects);
+    nodes.mark_explained(&mut objects, after);
+    recreated.add_edits(&mut objects, settings);
+    added_profiles::list_extensions(&mut objects, compared);
+    repeated_errors::drop_risks_of_rejected_images(&mut objects, explained);
     if let Some(dry_run) = dry_run {
-        dry_run.drop_refuted_risks(&objects, &mut details);
+        dry_run.drop_refuted_risks(&mut objects);
         for failure in dry_run.list_failures() {
             gaps.unknown.push(Diagnostic::gap(CoverageGap::NoDryRun, failure));
         }
     } else {
-        gaps.notes.extend(find_unchecked_configs(&objects, &details, compared, &rejected));
+        gaps.notes.extend(find_unchecked_configs(&objects, compared, &rejected));
     }
     let mut neighbor_hazards =
-        examine_provider_lists(&mut objects, &mut details, compared, &rejected, &mut gaps.notes);
+        examine_provider_lists(&mut objects, compared, &rejected, &mut gaps.notes);
     neighbor_hazards.extend(find_capped_shoots(compared));
-    neighbor_hazards.extend(find_lost_variants(pairs, compared, &details, &rejected));
+    neighbor_hazards.extend(find_lost_variants(pairs, compared, &objects, &rejected));
 
     gaps.append(paired.pairing_gaps);
     gaps.append(stored_coverage::find_missing_shoots(pairs, exports, shared, sources));
-    let unseen = unseen_shoots::find_unseen_users(pairs, &objects, &details, compared, &rejected);
+    let unseen = unseen_shoots::find_unseen_users(pairs, &objects, compared, &rejected);
     gaps.append(unseen);
     let assumptions = stored_coverage::report_outdated_exports(simulated.outdated, exports, pairs);
     gaps.notes.extend(assumptions);
-    for (object, details) in objects.iter().zip(&mut details) {
-        unseen_shoots::select_release_impacts(pairs, object, details, compared, &rejected);
-        gaps.notes.extend(assign_losses(object, details, after, extent));
+    for object in &mut objects {
+        unseen_shoots::select_release_impacts(pairs, object, compared, &rejected);
+        gaps.notes.extend(assign_losses(object, after, extent));
     }
-    let needs_users = depends_on_users(pairs, &objects, &details);
+    let needs_users = depends_on_users(pairs, &objects);
     let mut unreadable = paired.unreadable.into_findings(needs_users);
     // Unreadable context does not stop the comparison.
     let in_context = unreadable.extract_if(.., |finding| !selection.contains(finding.place.file));
@@ -178,31 +174,22 @@ pub(super) fn analyze_pairs<'a>(
         &mut rejected,
         &mut unreadable,
         &mut gaps,
-        &details,
+        &objects,
         sources,
         needs_users,
     );
     if extent == ComparisonExtent::Change {
         fold_shared_mistakes(&mut rejected, &[]);
     }
-    let release = |diagnostic: &Diagnostic| Finding::clone(&diagnostic.finding);
-    let diff = Diff {
+    let mut comparison = Comparison {
         objects,
         has_objects,
-        unreadable: to_released(unreadable.clone()),
-        refused: to_released(rejected.clone()),
-        unchecked: gaps.unknown.iter().map(release).collect(),
-        open,
-        notes: gaps.notes.iter().map(release).collect(),
-    };
-    let mut comparison = Comparison {
-        diff,
-        rejections: rejected,
+        refused: rejected,
         unreadable,
+        open,
         diagnostics: gaps,
         decisions: simulated.decisions,
-        coverage: Some(ShootCounts::for_change(sources, new, shared, exports)),
-        details,
+        coverage: ShootCounts::for_change(sources, new, shared, exports),
         nodes,
         neighbor_hazards,
     };
@@ -265,7 +252,7 @@ fn compute_impacts<'a>(
     compared: &'a ComparedRevisions<'a>,
     pairs: &[ObjectPair<'a>],
     storage: &'a mut ImpactStorage<'a>,
-) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
+) -> Vec<ChangedObject<'a>> {
     let inputs = &*storage.inputs.insert(compared.prepare_comparisons(pairs));
     let matchers = &*storage.matchers.insert(objects::build_matchers(inputs));
     compared.compare(inputs, matchers)
@@ -276,7 +263,7 @@ fn review_values<'a>(
     mut review: PlaceholderReview<'_, 'a>,
     pairs: &[ObjectPair<'a>],
     compared: &ComparedRevisions<'a>,
-    rejected: &mut Vec<Reported>,
+    rejected: &mut Vec<Finding>,
     gaps: &mut Diagnostics,
 ) -> Vec<OpenQuestion> {
     review.report_literal_placeholders(pairs, rejected, &mut gaps.notes);
@@ -286,25 +273,19 @@ fn review_values<'a>(
 }
 
 /// Whether the verdict depends on knowing every user of the changed profiles.
-fn depends_on_users(
-    pairs: &[ObjectPair<'_>],
-    objects: &[ChangedObject<'_>],
-    details: &[ObjectDetails<'_>],
-) -> bool {
-    let mut objects = objects.iter().zip(details);
+fn depends_on_users(pairs: &[ObjectPair<'_>], objects: &[ChangedObject<'_>]) -> bool {
     open_questions::any_removes_entries(pairs)
-        || objects.any(|(object, details)| object.may_affect_users(&details.changes))
+        || objects.iter().any(ChangedObject::may_affect_users)
 }
 
 /// Gives each loss of an object its entry or its risk. Returns a note if no Shoot of it is known.
 fn assign_losses(
-    object: &ChangedObject<'_>,
-    details: &mut ObjectDetails<'_>,
+    object: &mut ChangedObject<'_>,
     revision: &Snapshot<'_>,
     extent: ComparisonExtent,
 ) -> Option<Diagnostic> {
-    select_release_entries(details);
-    let note = missing_shoots::add_potential_risks(object, details, revision);
-    add_loss_entries(details, extent == ComparisonExtent::Change);
+    select_release_entries(object);
+    let note = missing_shoots::add_potential_risks(object, revision);
+    add_loss_entries(object, extent == ComparisonExtent::Change);
     note
 }

@@ -21,7 +21,7 @@ mod units;
 pub(crate) use self::pairs::projects::ProjectEffects;
 use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::gardener::flavor_map::comparison::EditTrust;
 
 pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
@@ -33,9 +33,11 @@ pub(crate) use gaps::missing_shoots::NO_SHOOTS;
 pub(crate) use hazards::read_purpose;
 pub(crate) use pairs::loss_owners::LossOwner;
 pub(crate) use rejections::repeated_errors::fold_shared_mistakes;
-pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
-pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
-pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};
+pub use results::changed::ChangeState;
+pub use results::changed::ChangedObject;
+pub(crate) use results::changed::DanglingReferences;
+pub use results::comparison::Comparison;
+pub(crate) use results::diagnostics::Diagnostic;
 pub(crate) use results::edited_value::FieldEdit;
 pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
 pub(crate) use results::merged_profiles::MergedProfiles;
@@ -44,10 +46,8 @@ pub(crate) use results::nodes::{
     PlannedHibernation, PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan,
     count_shoots,
 };
-pub use results::outcome::{ChangeVerdict, Diff};
-pub use results::question::{OpenQuestion, OpenReason};
-pub(crate) use results::released::ParsedRevisions;
-pub use results::released::{Revisions, diff};
+pub use results::parsed_revisions::ParsedRevisions;
+pub(crate) use results::question::{OpenQuestion, OpenReason};
 pub(in crate::compare) use results::rendering::find_unapplied_patch;
 
 use analysis::{AnalysisStorage, analyze_pairs};
@@ -61,16 +61,7 @@ pub(crate) struct ComparisonStorage<'a> {
     analysis: AnalysisStorage<'a>,
 }
 
-impl ComparisonStorage<'_> {
-    /// Also keeps the merges of the unchanged children, which callers of the library expect.
-    fn keeping_merged_children() -> Self {
-        let mut storage = Self::default();
-        storage.analysis.keeps_merged_children = true;
-        storage
-    }
-}
-
-/// Compares two revisions like [`diff`], and returns the complete result.
+/// Compares two revisions as a deployment would apply them.
 pub(crate) fn compare_revisions<'a>(
     revisions: ParsedRevisions<'a>,
     settings: &'a Settings,
@@ -87,7 +78,7 @@ pub(crate) fn compare_revisions<'a>(
 pub(crate) struct BaseComparison<'a> {
     pub comparison: Comparison<'a>,
     /// The problems that the base already has in untouched objects.
-    pub existing: Vec<Reported>,
+    pub existing: Vec<Finding>,
     /// The files of both revisions and the context, without their unreadable documents.
     pub files: Vec<&'a ParsedFile<'a>>,
 }
@@ -108,10 +99,3 @@ pub(crate) fn compare_with_base<'a>(
         analyze_pairs(paired, settings, extent, trust, dry_run, &mut storage.analysis);
     BaseComparison { comparison, existing, files }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ChangeState as State, ChangeVerdict as Verdict, DanglingReferences as Lost,
-    OpenQuestion as Open, OpenReason as Why,
-};

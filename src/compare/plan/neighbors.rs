@@ -4,7 +4,7 @@ use super::pairing::PairedRevisions;
 use crate::analysis::neighbors::Neighbors;
 use crate::apply::{check_reference_order, is_rejection};
 use crate::base::config::Settings;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::suppress::anchor_findings;
 
@@ -12,7 +12,7 @@ pub(super) fn find_rejections(
     paired: &PairedRevisions<'_>,
     settings: &Settings,
     has_server_dry_run: bool,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let base: Vec<_> = paired.old.all_files().collect();
     let current: Vec<_> = paired.new.all_files().collect();
     let neighbors = Neighbors::new(paired.sources, &current, Some(&base));

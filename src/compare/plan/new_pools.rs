@@ -9,11 +9,11 @@ use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
 use crate::base::config::Settings;
 use crate::base::config::risk::RiskKind;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::Place;
 use crate::compare::impact::ProfileRevision;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{Harm, NeighborHazard, ObjectDetails, read_purpose};
+use crate::compare::plan::{ChangedObject, Harm, NeighborHazard, read_purpose};
 use crate::gardener::apply::field_at;
 use crate::gardener::shoot::{ProfileAvailability, default_shoot};
 
@@ -28,11 +28,12 @@ struct EditedShoot<'a> {
 pub(super) fn find_lost_variants<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
-    details: &[ObjectDetails<'_>],
-    rejections: &[Reported],
+    objects: &[ChangedObject<'_>],
+    rejections: &[Finding],
 ) -> Vec<NeighborHazard> {
-    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
-    let risks = details.iter().flat_map(|details| &details.risks);
+    let rejected: HashSet<_> =
+        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
+    let risks = objects.iter().flat_map(|object| &object.risks);
     let at_risk: HashSet<_> = risks
         .filter(|risk| matches!(risk.kind, RiskKind::VariantChanged | RiskKind::Unbootable))
         .flat_map(|risk| risk.pools.iter().map(|pool| (pool.at, pool.pool)))

@@ -10,15 +10,15 @@ use serde_json::Value;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
 use crate::base::config::risk::RiskKind;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, Place};
 use crate::compare::plan::gaps::unseen_shoots::{list_users, report_partial_fleet};
 use crate::compare::plan::pairs::objects::ComparedRevisions;
 use crate::compare::plan::results::diagnostics::Diagnostic;
 use crate::compare::plan::{
-    ChangeState, ChangedObject, FieldEdit, Harm, NeighborHazard, ObjectDetails, read_purpose,
+    ChangeState, ChangedObject, FieldEdit, Harm, NeighborHazard, read_purpose,
 };
 use crate::gardener::apply::field_at;
 use crate::gardener::provider::added_entries::is_harmless_addition;
@@ -55,16 +55,16 @@ struct ShootEffect {
 /// Shoots lose. Adds a note for each removal whose users are not known.
 pub(crate) fn examine_provider_lists<'a>(
     objects: &mut [ChangedObject<'a>],
-    details: &mut [ObjectDetails<'a>],
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Reported],
+    rejections: &[Finding],
     notes: &mut Vec<Diagnostic>,
 ) -> Vec<NeighborHazard> {
-    let at_risk = list_shoots_at_risk(details);
-    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
+    let at_risk = list_shoots_at_risk(objects);
+    let rejected: HashSet<_> =
+        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
     let mut hazards = Vec::new();
-    for (object, details) in objects.iter_mut().zip(details) {
-        let lists = find_edited_lists(object, details);
+    for object in objects {
+        let lists = find_edited_lists(object);
         if lists.is_empty() {
             continue;
         }
@@ -72,7 +72,7 @@ pub(crate) fn examine_provider_lists<'a>(
         let known_hazards = hazards.len();
         let mut removes_entries = false;
         for (list, extent) in lists {
-            let place = list.locate(details).unwrap_or(object.item.name_at());
+            let place = list.locate(object).unwrap_or(object.item.name_at());
             let mut is_understood = extent != Extent::Values;
             for shoot in &users {
                 let effect = list.compare_for(shoot);
@@ -87,7 +87,7 @@ pub(crate) fn examine_provider_lists<'a>(
             if is_understood {
                 let is_listed =
                     |edit: &mut FieldEdit| !edit.is_unknown_field && list.contains(edit);
-                details.other_edits.extend(details.unanalyzed.extract_if(.., is_listed));
+                object.other_edits.extend(object.unanalyzed.extract_if(.., is_listed));
                 removes_entries |= extent == Extent::Removals;
             }
         }
@@ -97,9 +97,8 @@ pub(crate) fn examine_provider_lists<'a>(
             let help = "to see which Shoots, use `--stored FILE` or `--live`";
             notes.push(report_partial_fleet(object.item, message.to_owned(), help));
         } else if hazards.len() == known_hazards {
-            // The released result has no other place for a hazard or a gap.
-            let sections: HashSet<_> =
-                details.unanalyzed.iter().map(|edit| &edit.section).collect();
+            // In JSON, a section with a hazard or a gap stays in `notJudged`.
+            let sections: HashSet<_> = object.unanalyzed.iter().map(|edit| &edit.section).collect();
             object.not_judged.retain(|section| sections.contains(section));
         }
     }
@@ -107,25 +106,22 @@ pub(crate) fn examine_provider_lists<'a>(
 }
 
 /// The Shoots that the provider's webhook or the API server no longer accepts.
-fn list_shoots_at_risk(details: &[ObjectDetails<'_>]) -> HashSet<Place> {
-    let risks = details.iter().flat_map(|details| &details.risks);
+fn list_shoots_at_risk(objects: &[ChangedObject<'_>]) -> HashSet<Place> {
+    let risks = objects.iter().flat_map(|object| &object.risks);
     risks
         .filter(|risk| matches!(risk.kind, RiskKind::Unavailable | RiskKind::UpdatesBlocked))
         .flat_map(|risk| risk.pools.iter().map(|pool| pool.at))
         .collect()
 }
 
-fn find_edited_lists<'a>(
-    object: &ChangedObject<'a>,
-    details: &ObjectDetails<'a>,
-) -> Vec<(EditedList<'a>, Extent)> {
+fn find_edited_lists<'a>(object: &ChangedObject<'a>) -> Vec<(EditedList<'a>, Extent)> {
     if object.state != ChangeState::Changed {
         return Vec::new();
     }
-    let Some(old) = details.previous else {
+    let Some(old) = object.previous else {
         return Vec::new();
     };
-    let read = details.with_profiles(object, |profiles| {
+    let read = object.with_profiles(|profiles| {
         let profiles = profiles.transpose()?;
         let providers = profiles.map(|profile| {
             let artifacts = profile.artifacts.as_ref()?;
@@ -186,8 +182,8 @@ impl EditedList<'_> {
     }
 
     /// The place of the first removal, or else of any edit.
-    fn locate(&self, details: &ObjectDetails<'_>) -> Option<Place> {
-        let edits = details.unanalyzed.iter().chain(&details.other_edits);
+    fn locate(&self, object: &ChangedObject<'_>) -> Option<Place> {
+        let edits = object.unanalyzed.iter().chain(&object.other_edits);
         let edit =
             edits.filter(|edit| self.contains(edit)).min_by_key(|edit| edit.values.new.is_some());
         edit.map(|edit| edit.place)

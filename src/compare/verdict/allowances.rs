@@ -6,7 +6,7 @@ use super::{AssessedItem, Assessment, Category, ExitPolicy, ItemContent};
 use crate::analysis::messages::capitalize;
 use crate::base::config::file::NAME;
 use crate::base::coverage::CoverageGap;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::compare::plan::{ChangeState, OpenReason, read_purpose};
 use crate::linter::rules::shoot::blocked_update;
@@ -88,8 +88,7 @@ impl Assessment<'_> {
     /// Names the setting with which a failing unknown passes.
     pub(crate) fn suggest_allowance(&self, item: &AssessedItem<'_>) -> Option<String> {
         // With an export or a similar name, something else is more likely to be wrong.
-        let has_export =
-            self.comparison.coverage.as_ref().is_some_and(|counts| !counts.exports.is_empty());
+        let has_export = !self.comparison.coverage.exports.is_empty();
         let has_candidate =
             matches!(&item.content, ItemContent::Finding(finding) if !finding.related.is_empty());
         if !item.fails || item.category != Category::Unknown || has_export || has_candidate {
@@ -110,7 +109,7 @@ impl Assessment<'_> {
     /// Adds the errors of the API server. Some apply only to a Shoot that exists, which one that
     /// is not known to run may never do.
     pub(super) fn add_rejections(&mut self, sources: &Sources) {
-        let mut errors = self.comparison.rejections.clone();
+        let mut errors = self.comparison.refused.clone();
         // The manifest no longer has the value that the usual help would edit.
         for note in self.comparison.diagnostics.list_notes(CoverageGap::PartlyRemoved) {
             for error in &mut errors {
@@ -119,12 +118,12 @@ impl Assessment<'_> {
                 }
             }
         }
-        let is_update_error = |error: &Reported| {
+        let is_update_error = |error: &Finding| {
             rules::role(error.rule) == Some(RuleRole::Update)
                 && error.rule != blocked_update::RULE.name
         };
         if matches!(self.exit, ExitPolicy::Gate) && sources.deployment().exports.is_empty() {
-            let edited = self.comparison.objects().filter(|object| {
+            let edited = self.comparison.objects.iter().filter(|object| {
                 object.is_shoot()
                     && object.state == ChangeState::Changed
                     && ["evaluation", "testing"].contains(&read_purpose(object.item))
@@ -148,7 +147,7 @@ impl Assessment<'_> {
     }
 }
 
-pub(super) fn add_help(finding: &mut Reported, advice: &str) {
+pub(super) fn add_help(finding: &mut Finding, advice: &str) {
     finding.help = Some(match finding.help.take() {
         Some(help) if help.ends_with('?') => format!("{help} {}", capitalize(advice)),
         Some(help) => format!("{help}. {}", capitalize(advice)),

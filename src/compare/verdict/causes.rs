@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::version::Version;
 use crate::compare::impact::{
-    Change, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, ShootRisk,
+    Impact, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, ShootRisk,
 };
-use crate::compare::plan::ComparedObject;
+use crate::compare::plan::ChangedObject;
 
 /// What happens to some of the affected Shoots.
 pub(crate) struct RiskEffect<'a> {
     pub risk: &'a ShootRisk<'a>,
     /// The changes that lead to it, most severe first. They help to find and describe its cause.
-    pub changes: Vec<&'a Change<'a>>,
+    pub changes: Vec<&'a Impact<'a>>,
 }
 
 /// Identifies a cause within one comparison.
@@ -25,15 +25,15 @@ pub(crate) struct CauseId {
 }
 
 impl CauseId {
-    pub(super) fn edit<'a>(self, object: ComparedObject<'a>) -> Option<&'a Change<'a>> {
-        object.details.changes.get(self.number)
+    pub(super) fn edit<'a>(self, object: &'a ChangedObject<'a>) -> Option<&'a Impact<'a>> {
+        object.impacts.get(self.number)
     }
 }
 
 /// Finds the causes of the risks of one object.
 pub(super) struct CauseFinder<'a> {
     index: usize,
-    object: ComparedObject<'a>,
+    object: &'a ChangedObject<'a>,
     /// The first edit of each entry.
     edits: BTreeMap<&'a ImpactEntry<'a>, usize>,
     /// The edit of `machineCapabilities`.
@@ -51,10 +51,10 @@ enum UnlistedEdit<'a> {
 }
 
 impl<'a> CauseFinder<'a> {
-    pub(crate) fn new(index: usize, object: ComparedObject<'a>) -> Self {
+    pub(crate) fn new(index: usize, object: &'a ChangedObject<'a>) -> Self {
         let mut edits = BTreeMap::new();
         let mut capabilities = None;
-        for (position, change) in object.details.changes.iter().enumerate() {
+        for (position, change) in object.impacts.iter().enumerate() {
             if matches!(change.kind(), ImpactKind::Format | ImpactKind::Vocabulary) {
                 capabilities.get_or_insert(position);
             } else if let Some(entry) = &change.entry
@@ -87,7 +87,7 @@ impl<'a> CauseFinder<'a> {
             _ => self.profile_edit(cause, &entries),
         };
         let number = edit.unwrap_or_else(|| {
-            let next = self.object.details.changes.len() + self.unlisted.len();
+            let next = self.object.impacts.len() + self.unlisted.len();
             let key = match cause {
                 // The other effects of a flavor are grouped by its version, so these are too.
                 Some(ImpactCause::ChangedProviderPart)
@@ -136,8 +136,8 @@ impl<'a> CauseFinder<'a> {
     }
 
     /// Returns the position of the edit that `matches`, if there is exactly one.
-    fn only_edit(&self, matches: impl Fn(&Change<'_>) -> bool) -> Option<usize> {
-        let changes = self.object.details.changes.iter().enumerate();
+    fn only_edit(&self, matches: impl Fn(&Impact<'_>) -> bool) -> Option<usize> {
+        let changes = self.object.impacts.iter().enumerate();
         let mut edits = changes.filter(|(_, change)| is_edit(change) && matches(change));
         let (position, _) = edits.next()?;
         edits.next().is_none().then_some(position)
@@ -145,7 +145,7 @@ impl<'a> CauseFinder<'a> {
 }
 
 /// Whether a change describes an edit of an entry, rather than a consequence of one.
-fn is_edit(change: &Change<'_>) -> bool {
+fn is_edit(change: &Impact<'_>) -> bool {
     change.entry.is_some()
         && matches!(
             change.kind(),
@@ -158,7 +158,7 @@ fn is_edit(change: &Change<'_>) -> bool {
 }
 
 /// Whether an edit concerns a version that maintenance could update one of `entries` to.
-fn may_change_target(edit: &Change<'_>, entries: &[ImpactEntry<'_>]) -> bool {
+fn may_change_target(edit: &Impact<'_>, entries: &[ImpactEntry<'_>]) -> bool {
     let is_higher = |edited: &ImpactEntry<'_>, entry: &ImpactEntry<'_>| {
         (edited.list, edited.of) == (entry.list, entry.of)
             && Version::parse(&edited.name) > Version::parse(&entry.name)

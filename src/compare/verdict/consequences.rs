@@ -72,9 +72,9 @@ impl AssessedItem<'_> {
                 return vec![ItemKey::Finding(FindingId::new(finding)), message];
             }
             ItemContent::Risk(risk) => (risk.object, EditKey::for_risk(risk)),
-            ItemContent::Change(object, change) => (*object, EditKey::for_change(*object, change)),
+            ItemContent::Change(object, change) => (*object, EditKey::for_change(object, change)),
             ItemContent::Field(object, field) => (*object, EditKey::for_field(field)),
-            ItemContent::Object(object) => (*object, EditKey::for_object(*object)),
+            ItemContent::Object(object) => (*object, EditKey::for_object(object)),
             _ => return vec![ItemKey::Section(self.category)],
         };
         vec![ItemKey::Edit(Arc::clone(object.item.subject()), edit)]

@@ -6,9 +6,8 @@ use std::fmt;
 use super::{AssessedItem, Assessment, Category, ItemContent};
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
 use crate::base::deployment::ExportSummary;
-use crate::base::finding::{Severity, Subject};
+use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
@@ -51,7 +50,7 @@ pub(crate) enum GapSubject {
 
 impl GapSubject {
     /// Returns the object that has a finding, or else its file.
-    pub(super) fn find_owner(finding: &Reported, sources: &Sources) -> Self {
+    pub(super) fn find_owner(finding: &Finding, sources: &Sources) -> Self {
         match finding.subject.name {
             Some(_) => Self::from(&*finding.subject),
             None => Self::File(sources.get(finding.place.file).name().to_owned()),
@@ -177,7 +176,7 @@ impl Assessment<'_> {
     pub(crate) fn add_unanalyzed_field(
         &mut self,
         field: String,
-        finding: Reported,
+        finding: Finding,
         sources: &Sources,
     ) {
         let field = GapSubject::Field(field);
@@ -188,18 +187,17 @@ impl Assessment<'_> {
     }
 
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
-    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Reported) {
+    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Finding) {
         self.summary.record_gap(kind, subject);
         self.add_findings(Category::Gap, [finding]);
     }
 
     /// Adds the findings that the base has too. If the stored objects lack an unknown field of an
     /// edited manifest, the API server may never have accepted it.
-    pub(crate) fn add_existing(&mut self, findings: Vec<Reported>, sources: &Sources) {
+    pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
         let deployment = sources.deployment();
         let edited: HashSet<_> = self
             .comparison
-            .diff
             .objects
             .iter()
             .filter(|object| object.state == ChangeState::Changed)
@@ -279,7 +277,7 @@ pub(super) fn find_gap(
     }
 }
 
-fn name_gap(kind: CoverageGap, finding: &Reported, sources: &Sources) -> GapSubject {
+fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> GapSubject {
     let is_about_file = matches!(
         kind,
         CoverageGap::UnreadFile

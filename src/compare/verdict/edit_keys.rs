@@ -6,9 +6,9 @@ use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,
+    ChangeValue, Impact, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,
 };
-use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit, PlannedPool};
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, PlannedPool};
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
 
 /// Equal for the items that one decision causes in several objects or landscapes.
@@ -115,7 +115,7 @@ impl EntryName {
 }
 
 impl ChangeKey {
-    fn new(object: ComparedObject<'_>, change: &Change<'_>) -> Box<Self> {
+    fn new(object: &ChangedObject<'_>, change: &Impact<'_>) -> Box<Self> {
         let mut scope = Vec::new();
         if !is_general_default(object, change) {
             let names = [&change.machine_types, &change.volume_types, &change.regions];
@@ -143,15 +143,15 @@ impl ChangeKey {
 
 /// Whether a default changes for most machine types, so that their names, which differ between
 /// profiles, add little.
-pub(crate) fn is_general_default(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
-    object.details.profile.as_ref().is_some_and(|profile| {
+pub(crate) fn is_general_default(object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
+    object.profile.as_ref().is_some_and(|profile| {
         change.kind() == ImpactKind::Default
             && 2 * change.machine_types.len() > profile.machine_types.len()
     })
 }
 
 impl EditKey {
-    pub(crate) fn for_change(object: ComparedObject<'_>, change: &Change<'_>) -> Self {
+    pub(crate) fn for_change(object: &ChangedObject<'_>, change: &Impact<'_>) -> Self {
         Self::Change(ChangeKey::new(object, change))
     }
 
@@ -166,7 +166,7 @@ impl EditKey {
         }
     }
 
-    pub(crate) fn for_object(object: ComparedObject<'_>) -> Self {
+    pub(crate) fn for_object(object: &ChangedObject<'_>) -> Self {
         Self::Object {
             state: object.state,
             kind: object.item.object.kind.as_str(),

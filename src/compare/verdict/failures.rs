@@ -10,8 +10,8 @@ use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
+use crate::base::finding::Finding;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{AffectedPool, ShootRisk};
@@ -149,12 +149,8 @@ impl Failures {
         describe_cause: DescribeCause<'a>,
     ) -> Self {
         let mut failures = Self::default();
-        let rejections = assessment
-            .comparison
-            .rejections
-            .iter()
-            .map(|error| (error.rule, error.place))
-            .collect();
+        let rejections =
+            assessment.comparison.refused.iter().map(|error| (error.rule, error.place)).collect();
         // An error in a merged profile follows from another one, which is the better cause.
         let (derived, direct): (Vec<_>, Vec<_>) = assessment.list_shown(false).partition(|item| {
             matches!(&item.content, ItemContent::Finding(error) if error.field.after(["status"]).is_some())
@@ -288,7 +284,7 @@ fn find_consequence<'a>(
 
 fn classify_error<'a>(
     assessment: &Assessment<'a>,
-    error: &Reported,
+    error: &Finding,
     rejections: &Rejections,
 ) -> (FailureKind, &'a [AffectedPool<'a>]) {
     if let Some(removal) = assessment.rejected_removal(error)

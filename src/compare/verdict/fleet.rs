@@ -2,20 +2,20 @@
 
 use super::{LandscapePolicy, RiskDecision};
 use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::compare::impact::find_potential_risk;
 use crate::compare::plan::Comparison;
 
 /// Whether `note` is about a profile change that would fail if an unseen Shoot were affected.
 pub(super) fn depends_on_unseen_shoots(
-    note: &Reported,
+    note: &Finding,
     comparison: &Comparison<'_>,
     sources: &Sources,
     policy: LandscapePolicy<'_>,
 ) -> bool {
-    comparison.objects().any(|object| {
-        let mut risks = object.details.changes.iter().filter_map(find_potential_risk);
+    comparison.objects.iter().any(|object| {
+        let mut risks = object.impacts.iter().filter_map(find_potential_risk);
         object.item.subject_id() == note.subject_id()
             && describe_partial_fleet(object.item, sources).is_some()
             && risks.any(|risk| policy.decide(risk.risk(), &[]) == RiskDecision::Unaccepted)

@@ -7,13 +7,12 @@ use super::protection::{Protection, ShootName};
 use super::{Assessment, Category, Coverage, DeniedKind, ItemContent, RiskDecision, unite_pools};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Subject;
+use crate::base::finding::{Finding, Subject};
 use crate::base::message::Message;
 use crate::base::model::object::qualified_name;
-use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};
 use crate::compare::impact::AffectedPool;
-use crate::compare::plan::{ComparedObject, Harm, ShootHazards, read_purpose};
+use crate::compare::plan::{ChangedObject, Harm, ShootHazards, read_purpose};
 use crate::linter::rules::shoot::hazards::find_hazard_kind;
 use crate::linter::rules::shoot::unbootable_pool;
 
@@ -72,8 +71,8 @@ impl<'a> Assessment<'a> {
     pub(super) fn add_hazards(&mut self, denied: &mut BTreeSet<DeniedKind>) -> HashSet<Place> {
         self.add_undecided_plans();
         let mut assessed = Vec::new();
-        for object in self.comparison.objects() {
-            let Some(hazards) = &object.details.hazards else { continue };
+        for object in &self.comparison.objects {
+            let Some(hazards) = &object.hazards else { continue };
             for (harm, place) in &hazards.harms {
                 denied.extend(harm.risk().and_then(|kind| self.exit.denies_risk(kind)));
                 assessed.push(self.assess_harm(object, harm.clone(), *place));
@@ -106,8 +105,8 @@ impl<'a> Assessment<'a> {
     }
 
     /// Adds the hazards that the new lint `warnings` report.
-    pub(crate) fn add_harmful_settings(&mut self, warnings: &[Reported], sources: &Sources) {
-        let objects = self.comparison.objects().filter(|object| object.is_shoot());
+    pub(crate) fn add_harmful_settings(&mut self, warnings: &[Finding], sources: &Sources) {
+        let objects = self.comparison.objects.iter().filter(|object| object.is_shoot());
         let shoots = group_by_key(objects.map(|shoot| (shoot.item.object.qualified(), shoot)));
         let shoots: HashMap<_, _> = shoots.into_iter().collect();
         let mut assessed = Vec::new();
@@ -119,7 +118,7 @@ impl<'a> Assessment<'a> {
             let in_file = namesakes.iter().find(|shoot| shoot.item.file == warning.place.file);
             self.summary.hazards.add(&harm, name);
             if let Some(shoot) = in_file.or(namesakes.first()) {
-                let hazard = self.assess_harm(*shoot, harm, warning.place);
+                let hazard = self.assess_harm(shoot, harm, warning.place);
                 assessed.push(AssessedHazard {
                     reason: Some(warning.to_message()),
                     help: warning.help.clone(),
@@ -138,7 +137,7 @@ impl<'a> Assessment<'a> {
 
     fn assess_purpose(
         &mut self,
-        object: ComparedObject<'a>,
+        object: &'a ChangedObject<'a>,
         hazards: &ShootHazards<'_>,
     ) -> Option<AssessedHazard<'a>> {
         let place = hazards.purpose_place;
@@ -179,7 +178,7 @@ impl<'a> Assessment<'a> {
 
     fn assess_harm(
         &mut self,
-        object: ComparedObject<'a>,
+        object: &'a ChangedObject<'a>,
         harm: Harm,
         place: Place,
     ) -> AssessedHazard<'a> {
@@ -218,7 +217,7 @@ impl<'a> Assessment<'a> {
     }
 }
 
-fn find_reported_harm(warning: &Reported) -> Option<Harm> {
+fn find_reported_harm(warning: &Finding) -> Option<Harm> {
     if warning.rule == unbootable_pool::RULE.name {
         return Some(Harm::Unbootable);
     }
@@ -226,8 +225,8 @@ fn find_reported_harm(warning: &Reported) -> Option<Harm> {
 }
 
 /// The purposes of a Shoot before and after the change.
-fn list_purposes(shoot: ComparedObject<'_>) -> Vec<&str> {
-    match &shoot.details.hazards {
+fn list_purposes<'a>(shoot: &ChangedObject<'a>) -> Vec<&'a str> {
+    match &shoot.hazards {
         Some(hazards) => Vec::from_iter(hazards.purposes),
         None => vec![read_purpose(shoot.item)],
     }

@@ -3,8 +3,7 @@
 use super::{Assessment, Category, GapSubject, ItemContent, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
-use crate::base::finding::{Origin, Severity};
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
 use crate::linter::rules::find_diagnostic_kind;
 use crate::linter::rules::provider::misnamed_artifact;
@@ -24,7 +23,7 @@ pub(crate) struct LikelyMistake {
 
 impl LikelyMistake {
     /// Returns the mistake that a new finding stands for, if its rule declares one.
-    pub(crate) fn from_finding(finding: &Reported, sources: &Sources) -> Option<Self> {
+    pub(crate) fn from_finding(finding: &Finding, sources: &Sources) -> Option<Self> {
         let DiagnosticKind::Mistake(kind) = find_diagnostic_kind(finding.rule) else {
             return None;
         };
@@ -42,7 +41,7 @@ impl LikelyMistake {
 
 /// A version that becomes supported before it is in the previous stage of the promotion order.
 pub(crate) struct SkippedStage {
-    pub finding: Reported,
+    pub finding: Finding,
 }
 
 impl Assessment<'_> {

@@ -20,6 +20,7 @@ mod releases;
 mod removals;
 mod risk_index;
 mod risks;
+mod server_verdict;
 mod shoot_edits;
 mod statements;
 mod summary;
@@ -33,12 +34,11 @@ use serde::Serialize;
 
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, FindingCause};
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
-use crate::compare::impact::{Change, ImpactKind, ReleaseImpact};
+use crate::compare::impact::{Impact, ImpactKind, ReleaseImpact};
 use crate::compare::plan::{
-    ChangeState, ComparedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
+    ChangeState, ChangedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
     OpenQuestion, OpenReason,
 };
 use crate::linter::rules::{self, Rule};
@@ -55,6 +55,7 @@ pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use profile_edits::{EditScope, EditedProfiles, ProfileEdit};
 pub(crate) use releases::ReleaseScope;
 pub(crate) use risks::{AssessedRisk, unite_pools};
+pub(crate) use server_verdict::ChangeVerdict;
 pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
 pub(crate) use statements::Statement;
 pub(crate) use summary::{Summary, Verdict};
@@ -124,7 +125,7 @@ pub(crate) struct Assessment<'a> {
     /// The files whose gap is due to a template that cpcap cannot evaluate.
     template_gaps: HashSet<FileId>,
     /// The removals that the API server rejects.
-    rejected_removals: HashMap<removals::RemovalId, &'a Change<'a>>,
+    rejected_removals: HashMap<removals::RemovalId, &'a Impact<'a>>,
 }
 
 /// One thing to report.
@@ -165,18 +166,18 @@ impl AssessedItem<'_> {
 }
 
 pub(crate) enum ItemContent<'a> {
-    Finding(Box<Reported>),
+    Finding(Box<Finding>),
     Question(&'a OpenQuestion),
     Risk(AssessedRisk<'a>),
     NodeRisk(AssessedNodeRisk<'a>),
     Hazard(AssessedHazard<'a>),
     NodeStep(NodeStep<'a>),
     SkippedStage(Box<SkippedStage>, RiskDecision<'a>),
-    Release(ComparedObject<'a>, &'a ReleaseImpact<'a>),
-    Change(ComparedObject<'a>, &'a Change<'a>),
+    Release(&'a ChangedObject<'a>, &'a ReleaseImpact<'a>),
+    Change(&'a ChangedObject<'a>, &'a Impact<'a>),
     /// An object that is added, removed or renamed, or whose modification has no other item.
-    Object(ComparedObject<'a>),
-    Field(ComparedObject<'a>, &'a FieldEdit),
+    Object(&'a ChangedObject<'a>),
+    Field(&'a ChangedObject<'a>, &'a FieldEdit),
 }
 
 impl<'a> Assessment<'a> {
@@ -186,7 +187,6 @@ impl<'a> Assessment<'a> {
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
     ) -> Self {
-        let diff = &comparison.diff;
         let mut assessment = Self {
             comparison,
             items: Vec::new(),
@@ -205,8 +205,7 @@ impl<'a> Assessment<'a> {
             risks: risk_index::RiskIndex::default(),
             rejected_removals: HashMap::new(),
         };
-        assessment.summary.lacks_shoots =
-            comparison.coverage.as_ref().is_some_and(|coverage| coverage.shoots == 0);
+        assessment.summary.lacks_shoots = comparison.coverage.shoots == 0;
         assessment.add_rejections(sources);
         for finding in &comparison.unreadable {
             let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());
@@ -215,7 +214,7 @@ impl<'a> Assessment<'a> {
         for unknown in &comparison.diagnostics.unknown {
             assessment.add_diagnostic(Category::Unknown, unknown.clone());
         }
-        for question in diff.open.iter().chain(assessment.risk_questions.clone()) {
+        for question in comparison.open.iter().chain(assessment.risk_questions.clone()) {
             let category = if assessment.is_existing_duplicate(question) {
                 Category::Gap
             } else {
@@ -271,7 +270,7 @@ impl<'a> Assessment<'a> {
     pub(crate) fn add_findings(
         &mut self,
         category: Category,
-        findings: impl IntoIterator<Item = Reported>,
+        findings: impl IntoIterator<Item = Finding>,
     ) {
         for finding in findings {
             self.add(category, ItemContent::Finding(Box::new(finding)));
@@ -287,7 +286,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns the removal of an entry in use that an error rejects.
-    pub(crate) fn rejected_removal(&self, error: &Finding) -> Option<&'a Change<'a>> {
+    pub(crate) fn rejected_removal(&self, error: &Finding) -> Option<&'a Impact<'a>> {
         let removal = removals::RemovalId::of_error(error)?;
         self.rejected_removals.get(&removal).copied()
     }
@@ -298,7 +297,7 @@ impl<'a> Assessment<'a> {
         let OpenReason::Pairing(pairing) = &question.why else { return false };
         matches!(self.exit, ExitPolicy::Gate)
             && pairing.old.is_empty()
-            && self.comparison.diff.objects.iter().any(|object| {
+            && self.comparison.objects.iter().any(|object| {
                 object.state == ChangeState::Changed && pairing.new == [object.item.name_at()]
             })
     }
@@ -343,36 +342,36 @@ impl<'a> Assessment<'a> {
     }
 
     fn add_objects(&mut self) {
-        let diff = &self.comparison.diff;
-        let reported: HashSet<_> = diff
+        let reported: HashSet<_> = self
+            .comparison
             .refused
             .iter()
-            .chain(&diff.unchecked)
+            .chain(self.comparison.unchecked())
             .map(|finding| (&*finding.subject, finding.field.to_string()))
             .collect();
-        let rejected: HashSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();
-        for object in self.comparison.objects() {
+        let rejected: HashSet<_> =
+            self.comparison.refused.iter().map(|error| &*error.subject).collect();
+        for object in &self.comparison.objects {
             let subject = &**object.item.subject();
-            for field in &object.details.unanalyzed {
+            for field in &object.unanalyzed {
                 // A field that is rejected or could not be checked is listed already.
                 if !reported.contains(&(subject, field.path.to_string())) {
                     self.add(Category::Unanalyzed, ItemContent::Field(object, field));
                 }
             }
-            let details = object.details;
             // The edits of a rejected Shoot never take effect.
             if !(object.is_shoot() && rejected.contains(subject)) {
-                for field in &details.other_edits {
+                for field in &object.other_edits {
                     self.add(Category::Routine, ItemContent::Field(object, field));
                 }
             }
             if object.state == ChangeState::Renamed {
                 self.add(Category::Advice, ItemContent::Object(object));
-            } else if details.changes.is_empty()
-                && details.risks.is_empty()
-                && details.unanalyzed.is_empty()
-                && (details.other_edits.is_empty() || object.state == ChangeState::Added)
-                && !details.affects_nodes
+            } else if object.impacts.is_empty()
+                && object.risks.is_empty()
+                && object.unanalyzed.is_empty()
+                && (object.other_edits.is_empty() || object.state == ChangeState::Added)
+                && !object.affects_nodes
                 && !(object.state == ChangeState::Changed && rejected.contains(subject))
             {
                 self.add(Category::Routine, ItemContent::Object(object));
@@ -381,7 +380,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Removes the findings that do not fail the command, and that another item repeats.
-    pub(crate) fn remove_notes(&mut self, is_repeated: impl Fn(&Reported) -> bool) {
+    pub(crate) fn remove_notes(&mut self, is_repeated: impl Fn(&Finding) -> bool) {
         self.items.retain(|item| {
             item.fails || !matches!(&item.content, ItemContent::Finding(note) if is_repeated(note))
         });
@@ -389,12 +388,12 @@ impl<'a> Assessment<'a> {
 
     fn add_releases(&mut self) {
         let landscape = self.policy.landscape;
-        for object in self.comparison.objects() {
-            for impact in &object.details.releases {
+        for object in &self.comparison.objects {
+            for impact in &object.releases {
                 self.summary.timeline.releases.add_impact(landscape, impact, &impact.pools);
                 self.add(Category::Advice, ItemContent::Release(object, impact));
             }
-            let potential = object.details.risks.iter().filter(|risk| risk.pools.is_empty());
+            let potential = object.risks.iter().filter(|risk| risk.pools.is_empty());
             for impact in potential.filter_map(|risk| risk.release.as_ref()) {
                 self.summary.timeline.releases.add_impact(landscape, impact, &[]);
             }
@@ -432,7 +431,7 @@ impl<'a> Assessment<'a> {
             // An addition is listed after the removals, and before what else its release changes.
             let kind = change.kind();
             let rank = if kind == ImpactKind::Added { ImpactKind::Flavor } else { kind };
-            (is_consequence(*object, change), rank)
+            (is_consequence(object, change), rank)
         });
         for (category, object, change) in changes {
             self.add(category, ItemContent::Change(object, change));
@@ -441,7 +440,7 @@ impl<'a> Assessment<'a> {
 }
 
 /// Whether a change is an expected result of other changes, and is listed after them.
-fn is_consequence(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+fn is_consequence(object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
     match change.kind() {
         ImpactKind::Default | ImpactKind::Maintenance => true,
         ImpactKind::Flavor | ImpactKind::Artifact => object.is_shoot(),

@@ -8,7 +8,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::config::shoot_pattern::matches_any;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::compare::impact::{AffectedPool, Change, ImpactKind, Risk};
+use crate::compare::impact::{AffectedPool, Impact, ImpactKind, Risk};
 
 const SECONDS_PER_DAY: i64 = 86_400;
 
@@ -68,11 +68,6 @@ impl<'p> LandscapePolicy<'p> {
     ) -> Self {
         static DEFAULT: LazyLock<CheckPolicy> = LazyLock::new(CheckPolicy::default);
         Self { policy: policy.unwrap_or(&DEFAULT), landscape, now }
-    }
-
-    /// Returns a policy that accepts nothing, because every forced upgrade is due.
-    pub(crate) fn strict() -> Self {
-        Self::new(None, None, Time::MAX)
     }
 
     /// `pools` is empty if the affected Shoots are not in the input.
@@ -166,7 +161,7 @@ impl<'p> ExitPolicy<'p> {
 
     /// Returns the kind under which a change is denied. One change can count as several kinds: a
     /// removal that invalidates worker pools is both `impossible` and `removed`.
-    pub(super) fn denies_change(self, change: &Change<'_>) -> Option<DeniedKind> {
+    pub(super) fn denies_change(self, change: &Impact<'_>) -> Option<DeniedKind> {
         let denies = |kind| self.denied().contains(&DeniedKind::Impact(kind));
         if change.missing().is_some() && denies(ImpactKind::NoArtifact) {
             return Some(DeniedKind::Impact(ImpactKind::NoArtifact));

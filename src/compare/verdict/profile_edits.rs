@@ -9,10 +9,10 @@ use crate::base::grouping::group_by_key;
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    CapabilityEdit, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind,
+    CapabilityEdit, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactEntryKind,
     ImpactKind, Lifecycle, find_unchanged_selection, list_capability_edits,
 };
-use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit, LossOwner};
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, LossOwner};
 
 const PROVIDER_TYPE_FIELDS: &[&str] =
     &["spec.providerConfig.apiVersion", "spec.providerConfig.kind"];
@@ -94,8 +94,8 @@ impl EditedProfiles {
         for (_, items) in group_by_key(items) {
             result.add_profile(items[0].0, items.into_iter().map(|(_, content)| content));
         }
-        for object in assessment.comparison.objects() {
-            for lost in object.details.list_losses_of(&LossOwner::Change) {
+        for object in &assessment.comparison.objects {
+            for lost in object.list_losses_of(&LossOwner::Change) {
                 let scope = EditScope {
                     names: vec![image_version(&lost.loss.image, &lost.loss.version)],
                     machine_types: lost
@@ -115,16 +115,16 @@ impl EditedProfiles {
 
     fn add_profile<'i, 'a: 'i>(
         &mut self,
-        object: ComparedObject<'a>,
+        object: &'a ChangedObject<'a>,
         items: impl Iterator<Item = &'i ItemContent<'a>>,
     ) {
         let mut moves: Scopes<'a, FlavorMove> = BTreeMap::new();
         let mut routine: Scopes<'a, ProfileEdit> = BTreeMap::new();
-        let redefines_capabilities = object.details.redefines_capabilities();
-        let profile = object.details.profile.as_ref();
+        let redefines_capabilities = object.redefines_capabilities();
+        let profile = object.profile.as_ref();
         let unchanged = match profile {
-            Some(profile) if !object.details.projects.changes_selection => {
-                find_unchanged_selection(&object.details.changes, profile.are_images_known)
+            Some(profile) if !object.projects.changes_selection => {
+                find_unchanged_selection(&object.impacts, profile.are_images_known)
             }
             _ => None,
         };
@@ -223,7 +223,7 @@ impl EditedProfiles {
 }
 
 /// A child that drops an inherited entry drops only its override. The entry stays.
-fn name_field(object: ComparedObject<'_>, field: &FieldEdit) -> String {
+fn name_field(object: &ChangedObject<'_>, field: &FieldEdit) -> String {
     let is_child = object.item.object.kind == ObjectKind::NamespacedCloudProfile;
     if is_child && field.values.new.is_none() && field.path.is_entry() {
         format!("the override of {}", field.path)
@@ -234,7 +234,7 @@ fn name_field(object: ComparedObject<'_>, field: &FieldEdit) -> String {
 
 fn add_to_scope<'a>(
     (names, machine_types): &mut (Vec<String>, BTreeSet<&'a str>),
-    change: &Change<'a>,
+    change: &Impact<'a>,
 ) {
     machine_types.extend(&change.machine_types);
     match &change.entry {
@@ -251,7 +251,7 @@ fn add_to_scope<'a>(
 
 impl ProfileEdit {
     /// Returns nothing for a consequence of other edits.
-    fn from_change(change: &Change<'_>) -> Vec<Self> {
+    fn from_change(change: &Impact<'_>) -> Vec<Self> {
         let values = Revisions::new(&change.before, &change.after);
         let lifecycles = values.map(|value| match value {
             Some(ChangeValue::Lifecycle(lifecycle)) => Some(lifecycle.clone()),

@@ -10,7 +10,6 @@ use crate::base::config::shoot_pattern::{matches_any, select_compared_name};
 use crate::base::coverage::{CoverageGap, PLACEHOLDER};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::source::{Place, Substitution};
 use crate::base::yaml::{find_placeholders, replace_placeholders};
 use crate::compare::impact::{AffectedPool, Risk};
@@ -137,13 +136,11 @@ impl Assessment<'_> {
         );
         let summary = "a placeholder hides whether the change needs approval";
         let message = Message::new(message).summarize(summary);
-        let finding =
-            Reported::without_rule(PLACEHOLDER, Severity::Error, Origin::Change, place, message)
-                .map(|base| Finding {
-                    subject: Arc::clone(shoot.subject),
-                    help: Some(format!("{PLACEHOLDER_HELP}, or accept the risk")),
-                    ..base
-                });
+        let finding = Finding {
+            subject: Arc::clone(shoot.subject),
+            help: Some(format!("{PLACEHOLDER_HELP}, or accept the risk")),
+            ..Finding::without_rule(PLACEHOLDER, Severity::Error, Origin::Change, place, message)
+        };
         self.add_diagnostic(Category::Unknown, Diagnostic::gap(CoverageGap::Placeholder, finding));
     }
 }

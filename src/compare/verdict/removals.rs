@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use crate::base::finding::Finding;
 use crate::base::source::{Place, Sources};
-use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
-use crate::compare::plan::{ComparedObject, Diff, OpenReason};
+use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind};
+use crate::compare::plan::{ChangedObject, Comparison, OpenReason};
 use crate::linter::rules::change::removed_in_use;
 
 /// Identifies the error about a removed entry. Profiles that are rendered from one values file share
@@ -30,7 +30,7 @@ pub(super) struct RejectedRemovals {
 }
 
 impl RejectedRemovals {
-    pub(super) fn new(diff: &Diff<'_>, sources: &Sources) -> Self {
+    pub(super) fn new(diff: &Comparison<'_>, sources: &Sources) -> Self {
         let mut definitions: HashMap<_, Vec<_>> = HashMap::new();
         for error in &diff.refused {
             if let Some(RemovalId { profile, definition }) = RemovalId::of_error(error) {
@@ -53,8 +53,8 @@ impl RejectedRemovals {
     /// Returns the error about a change, if it removes a version and that is rejected.
     pub(super) fn find(
         &self,
-        object: ComparedObject<'_>,
-        change: &Change<'_>,
+        object: &ChangedObject<'_>,
+        change: &Impact<'_>,
     ) -> Option<RemovalId> {
         let entry = change.entry.as_ref()?;
         if !matches!(entry.list, ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)

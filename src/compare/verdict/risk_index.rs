@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use crate::base::config::risk::RiskKind;
 use crate::base::source::Place;
-use crate::compare::impact::{AffectedPool, Change, ImpactKind, ShootRisk};
-use crate::compare::plan::ComparedObject;
+use crate::compare::impact::{AffectedPool, ChangeValue, Impact, ImpactKind, ShootRisk};
+use crate::compare::plan::ChangedObject;
 
 /// A Shoot's risks are reported either with the Shoot or with its profile.
 #[derive(PartialEq, Eq, Hash)]
@@ -15,7 +15,7 @@ struct ShootKey {
 }
 
 impl ShootKey {
-    fn new(object: ComparedObject<'_>, pool: &AffectedPool<'_>) -> Self {
+    fn new(object: &ChangedObject<'_>, pool: &AffectedPool<'_>) -> Self {
         Self { shoot: pool.at, is_own: object.is_shoot() }
     }
 }
@@ -36,7 +36,7 @@ impl<'a> RiskIndex<'a> {
     pub(super) fn add(
         &mut self,
         owner: usize,
-        object: ComparedObject<'_>,
+        object: &ChangedObject<'_>,
         risk: &'a ShootRisk<'a>,
     ) {
         let position = self.risks.len();
@@ -58,7 +58,7 @@ impl<'a> RiskIndex<'a> {
     /// The risks that `object`, or another profile, causes for the Shoot of a pool.
     pub(crate) fn of_shoot(
         &self,
-        object: ComparedObject<'_>,
+        object: &ChangedObject<'_>,
         pool: &AffectedPool<'_>,
     ) -> impl Iterator<Item = &'a ShootRisk<'a>> {
         self.entries(object, pool).iter().map(|(position, _)| self.risks[*position].1)
@@ -67,8 +67,8 @@ impl<'a> RiskIndex<'a> {
     /// Whether a change does something to a pool that no risk states.
     pub(crate) fn is_routine(
         &self,
-        object: ComparedObject<'_>,
-        change: &Change<'_>,
+        object: &ChangedObject<'_>,
+        change: &Impact<'_>,
         pool: &AffectedPool<'_>,
     ) -> bool {
         let is_prevented = |risk: &ShootRisk<'_>| match risk.kind {
@@ -83,12 +83,26 @@ impl<'a> RiskIndex<'a> {
             && self.find_for_pool(object, change, pool).next().is_none()
     }
 
+    /// The most severe risk that an impact has for one of its pools, preferably on its own date.
+    pub(crate) fn find_harm(
+        &self,
+        object: &ChangedObject<'_>,
+        impact: &Impact<'_>,
+    ) -> Option<&'a ShootRisk<'a>> {
+        let stated = impact.pools.iter().flat_map(|pool| self.find_for_pool(object, impact, pool));
+        let all = impact.pools.iter().flat_map(|pool| self.of_shoot(object, pool));
+        let forced = all.filter(|risk| schedules(impact, risk));
+        let risks = stated.map(|position| self.risks[position].1).chain(forced);
+        let date = impact.after.as_ref().and_then(ChangeValue::expiration);
+        risks.min_by_key(|risk| (risk.kind, risk.date != date, risk.date))
+    }
+
     /// The positions of the risks that a change of an object leads to, in order.
     pub(super) fn find_for_change(
         &self,
         owner: usize,
-        object: ComparedObject<'_>,
-        change: &Change<'_>,
+        object: &ChangedObject<'_>,
+        change: &Impact<'_>,
     ) -> Vec<usize> {
         let potential = self.without_shoots.get(&owner).into_iter().flatten();
         let potential = potential.filter(|position| leads_to(change, self.risks[**position].1));
@@ -101,8 +115,8 @@ impl<'a> RiskIndex<'a> {
 
     fn find_for_pool(
         &self,
-        object: ComparedObject<'_>,
-        change: &Change<'_>,
+        object: &ChangedObject<'_>,
+        change: &Impact<'_>,
         pool: &AffectedPool<'_>,
     ) -> impl Iterator<Item = usize> {
         self.entries(object, pool).iter().filter_map(move |&(position, name)| {
@@ -111,34 +125,48 @@ impl<'a> RiskIndex<'a> {
         })
     }
 
-    fn entries(&self, object: ComparedObject<'_>, pool: &AffectedPool<'_>) -> &[(usize, &'a str)] {
+    fn entries(&self, object: &ChangedObject<'_>, pool: &AffectedPool<'_>) -> &[(usize, &'a str)] {
         let entries = self.by_shoot.get(&ShootKey::new(object, pool));
         entries.map_or(&[], Vec::as_slice)
     }
 }
 
 /// Whether a risk is what a change means for a pool that has both.
-fn leads_to(change: &Change<'_>, risk: &ShootRisk<'_>) -> bool {
-    use {ImpactKind as Impact, RiskKind as Risk};
-
+fn leads_to(change: &Impact<'_>, risk: &ShootRisk<'_>) -> bool {
     let is_like = match change.kind() {
         _ if change.missing().is_some() => {
-            matches!(risk.kind, Risk::UpdatesBlocked | Risk::NoArtifact | Risk::ArtifactChanged)
+            matches!(
+                risk.kind,
+                RiskKind::UpdatesBlocked | RiskKind::NoArtifact | RiskKind::ArtifactChanged
+            )
         }
-        Impact::Impossible | Impact::Incompatible | Impact::Removed | Impact::Changed => {
-            matches!(risk.kind, Risk::UpdatesBlocked | Risk::Unavailable)
+        ImpactKind::Impossible
+        | ImpactKind::Incompatible
+        | ImpactKind::Removed
+        | ImpactKind::Changed => {
+            matches!(risk.kind, RiskKind::UpdatesBlocked | RiskKind::Unavailable)
         }
-        Impact::Flavor => risk.kind == Risk::FlavorChanged,
-        Impact::Artifact => matches!(risk.kind, Risk::ArtifactChanged | Risk::WrongArchitecture),
-        Impact::Maintenance => {
+        ImpactKind::Flavor => risk.kind == RiskKind::FlavorChanged,
+        ImpactKind::Artifact => {
+            matches!(risk.kind, RiskKind::ArtifactChanged | RiskKind::WrongArchitecture)
+        }
+        ImpactKind::Maintenance => {
             let is_about_present = matches!(
                 risk.kind,
-                Risk::Unavailable | Risk::FlavorChanged | Risk::ArtifactChanged
+                RiskKind::Unavailable | RiskKind::FlavorChanged | RiskKind::ArtifactChanged
             );
             change.after.is_some() && risk.date.is_none() && !is_about_present
         }
-        Impact::Stuck => change.after.is_some() && risk.kind == Risk::NoUpgradePath,
+        ImpactKind::Stuck => change.after.is_some() && risk.kind == RiskKind::NoUpgradePath,
         _ => false,
     };
     is_like && change.involves(&risk.entries)
+}
+
+/// Whether a risk is the upgrade that a new expiration date forces later.
+fn schedules(impact: &Impact<'_>, risk: &ShootRisk<'_>) -> bool {
+    risk.kind == RiskKind::ForcedUpgrade
+        && risk.date.is_some()
+        && impact.kind() == ImpactKind::Classification
+        && impact.involves(&risk.entries)
 }

@@ -12,21 +12,21 @@ use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::compare::impact::{
-    AffectedPool, Change, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
+    AffectedPool, Impact, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
 };
 use crate::compare::plan::ChangeState;
-use crate::compare::plan::{ComparedObject, Comparison, OpenQuestion};
+use crate::compare::plan::{ChangedObject, Comparison, OpenQuestion};
 use crate::linter::rules::namespaced::invalid_overrides::is_invalid_override;
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
 pub(crate) struct AssessedRisk<'a> {
-    pub object: ComparedObject<'a>,
+    pub object: &'a ChangedObject<'a>,
     pub kind: RiskKind,
     pub decision: RiskDecision<'a>,
     /// Equal for the risks that have the same cause.
     pub cause: CauseId,
     /// The edit that causes it, if it is known.
-    pub edit: Option<&'a Change<'a>>,
+    pub edit: Option<&'a Impact<'a>>,
     /// Never empty.
     pub effects: Vec<RiskEffect<'a>>,
     /// Empty if the affected Shoots are not in the input.
@@ -59,9 +59,9 @@ pub(super) struct AssessedChanges<'a> {
     pub index: RiskIndex<'a>,
     pub risks: Vec<AssessedRisk<'a>>,
     /// The changes that no risk or error states.
-    pub changes: Vec<(Category, ComparedObject<'a>, &'a Change<'a>)>,
+    pub changes: Vec<(Category, &'a ChangedObject<'a>, &'a Impact<'a>)>,
     pub denied: BTreeSet<DeniedKind>,
-    pub rejected_removals: Vec<(RemovalId, &'a Change<'a>)>,
+    pub rejected_removals: Vec<(RemovalId, &'a Impact<'a>)>,
     /// The maintenance updates that the change schedules, unless it is rejected.
     pub updates: Vec<&'a ShootUpdate<'a>>,
 }
@@ -76,7 +76,7 @@ struct PendingRisk<'a> {
 }
 
 pub(super) struct RiskAssessor<'a> {
-    objects: Vec<ComparedObject<'a>>,
+    objects: Vec<&'a ChangedObject<'a>>,
     policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
     rejected_removals: RejectedRemovals,
@@ -91,14 +91,14 @@ impl<'a> RiskAssessor<'a> {
         policy: LandscapePolicy<'a>,
         exit: ExitPolicy<'a>,
     ) -> Self {
-        let rejections = || comparison.diff.refused.iter();
+        let rejections = || comparison.refused.iter();
         let files: HashSet<FileId> =
-            comparison.diff.objects.iter().map(|object| object.item.file).collect();
+            comparison.objects.iter().map(|object| object.item.file).collect();
         Self {
-            objects: comparison.objects().collect(),
+            objects: comparison.objects.iter().collect(),
             policy,
             exit,
-            rejected_removals: RejectedRemovals::new(&comparison.diff, sources),
+            rejected_removals: RejectedRemovals::new(comparison, sources),
             rejected_objects: rejections()
                 .filter(|finding| {
                     finding.subject.kind() == ObjectKind::Shoot.as_str()
@@ -146,7 +146,7 @@ impl<'a> RiskAssessor<'a> {
                 continue;
             }
             let kept = self.kept_versions(object);
-            for risk in &object.details.risks {
+            for risk in &object.risks {
                 // A version loses its upgrade path however a Shoot gets there.
                 let relevant = match risk.kind {
                     RiskKind::NoUpgradePath => 1,
@@ -175,13 +175,9 @@ impl<'a> RiskAssessor<'a> {
             kept.iter().any(|entry| entry.of == image && entry.name == version)
         };
         assessed.updates.extend(
-            object
-                .details
-                .updates
-                .iter()
-                .filter(|located| !is_rejected && !is_kept(located.update.from)),
+            object.updates.iter().filter(|located| !is_rejected && !is_kept(located.update.from)),
         );
-        for change in &object.details.changes {
+        for change in &object.impacts {
             let denied = self.exit.denies_change(change);
             assessed.denied.extend(denied);
             // An error describes the changes that are rejected.
@@ -217,7 +213,7 @@ impl<'a> RiskAssessor<'a> {
         }
     }
 
-    fn is_rejected(&self, object: ComparedObject<'a>) -> bool {
+    fn is_rejected(&self, object: &'a ChangedObject<'a>) -> bool {
         let is_rejected = |file| {
             let header = &object.item.object;
             self.rejected_objects.contains(&(file, header.kind.as_str(), header.qualified()))
@@ -227,10 +223,10 @@ impl<'a> RiskAssessor<'a> {
     }
 
     /// Returns the versions that stay in the profile, because their removal is rejected.
-    fn kept_versions(&self, object: ComparedObject<'a>) -> Vec<&'a ImpactEntry<'a>> {
+    fn kept_versions(&self, object: &'a ChangedObject<'a>) -> Vec<&'a ImpactEntry<'a>> {
         let is_rejected =
-            |change: &&Change<'_>| self.rejected_removals.find(object, change).is_some();
-        let changes = object.details.changes.iter().filter(is_rejected);
+            |change: &&Impact<'_>| self.rejected_removals.find(object, change).is_some();
+        let changes = object.impacts.iter().filter(is_rejected);
         changes.filter_map(|change| change.entry.as_ref()).collect()
     }
 
@@ -278,9 +274,9 @@ pub(super) fn find_risk_questions<'a>(
             || policy.decide(risk.risk(), &risk.pools) == RiskDecision::Unaccepted
     };
     comparison
-        .details
+        .objects
         .iter()
-        .flat_map(|details| &details.uncertain_risks)
+        .flat_map(|object| &object.uncertain_risks)
         .filter(|uncertain| uncertain.risks.iter().any(is_unaccepted))
         .map(|uncertain| &uncertain.question)
         .collect()
@@ -343,7 +339,7 @@ fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
     });
 }
 
-fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
+fn is_among(change: &Impact<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
     change.entry.as_ref().is_some_and(|entry| entries.contains(&entry))
 }
 

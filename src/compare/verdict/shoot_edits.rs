@@ -13,9 +13,9 @@ use crate::base::model::edit_path::EditPath;
 use crate::base::revisions::Revisions;
 use crate::base::secrets::{ManifestText, ManifestValue};
 use crate::base::source::Place;
-use crate::compare::impact::{AffectedPool, Change, ImpactEntryKind, ImpactKind, VersionStep};
+use crate::compare::impact::{AffectedPool, Impact, ImpactEntryKind, ImpactKind, VersionStep};
 use crate::compare::plan::{
-    ChangeState, ComparedObject, FieldEdit, NodeTotals, PlannedPool, ShootEvent, ShootPlan,
+    ChangeState, ChangedObject, FieldEdit, NodeTotals, PlannedPool, ShootEvent, ShootPlan,
 };
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause, NodeRange};
 
@@ -96,7 +96,7 @@ pub(crate) struct EditedNeighbor {
 impl ShootEdits {
     pub(super) fn new(assessment: &Assessment<'_>) -> Self {
         let comparison = assessment.comparison;
-        let describe = |object: ComparedObject<'_>, edits, nodes| EditedShoot {
+        let describe = |object: &ChangedObject<'_>, edits, nodes| EditedShoot {
             id: ShootId::new(assessment.policy.landscape, &AffectedPool::whole(object.item)),
             edits,
             nodes,
@@ -104,7 +104,7 @@ impl ShootEdits {
         let mut plans: HashMap<_, _> =
             comparison.nodes.shoots.iter().map(|plan| (plan.item.object_id(), plan)).collect();
         let mut result = Self::default();
-        for object in comparison.objects().filter(|object| object.is_shoot()) {
+        for object in comparison.objects.iter().filter(|object| object.is_shoot()) {
             match object.state {
                 ChangeState::Same => continue,
                 ChangeState::Removed => {
@@ -170,7 +170,7 @@ impl ShootEdits {
     }
 }
 
-fn list_draining_edits(object: ComparedObject<'_>, pool: PlannedPool<'_>) -> Vec<ShootEdit> {
+fn list_draining_edits(object: &ChangedObject<'_>, pool: PlannedPool<'_>) -> Vec<ShootEdit> {
     let mut causes = Vec::new();
     if pool.may_replace_nodes() {
         causes.extend(pool.change.action_causes().filter(|cause| !cause.is_in_profile));
@@ -181,13 +181,12 @@ fn list_draining_edits(object: ComparedObject<'_>, pool: PlannedPool<'_>) -> Vec
     causes.into_iter().map(|cause| ShootEdit::from_cause(object, pool, cause)).collect()
 }
 
-fn list_routine_edits(object: ComparedObject<'_>, plan: Option<&ShootPlan<'_>>) -> Vec<ShootEdit> {
+fn list_routine_edits(object: &ChangedObject<'_>, plan: Option<&ShootPlan<'_>>) -> Vec<ShootEdit> {
     let is_created = plan.is_none_or(|plan| matches!(plan.event, ShootEvent::Created));
     if object.state != ChangeState::Changed && is_created {
         return vec![ShootEdit::Added];
     }
-    let mut edits: Vec<_> =
-        object.details.changes.iter().filter_map(ShootEdit::from_change).collect();
+    let mut edits: Vec<_> = object.impacts.iter().filter_map(ShootEdit::from_change).collect();
     for pool in plan.into_iter().flat_map(ShootPlan::planned_pools) {
         // Any other cause is among the changes or the edited fields.
         let causes = pool.change.causes.iter().filter(|cause| match cause.kind {
@@ -198,7 +197,7 @@ fn list_routine_edits(object: ComparedObject<'_>, plan: Option<&ShootPlan<'_>>) 
         let in_shoot = causes.filter(|cause| !cause.is_in_profile);
         edits.extend(in_shoot.map(|cause| ShootEdit::from_cause(object, pool, cause)));
     }
-    edits.extend(object.details.other_edits.iter().map(ShootEdit::from_field));
+    edits.extend(object.other_edits.iter().map(ShootEdit::from_field));
     edits
 }
 
@@ -207,7 +206,7 @@ impl ShootEdit {
         Self::Field { path: field.path.clone(), values: field.report_values() }
     }
 
-    fn from_change(change: &Change<'_>) -> Option<Self> {
+    fn from_change(change: &Impact<'_>) -> Option<Self> {
         let pool = change.pools.first()?.pool.to_owned();
         let value = change.after.as_ref().map(ToString::to_string);
         Some(match (change.kind(), change.list()?) {
@@ -230,12 +229,11 @@ impl ShootEdit {
         })
     }
 
-    fn from_cause(object: ComparedObject<'_>, pool: PlannedPool<'_>, cause: &NodeCause) -> Self {
+    fn from_cause(object: &ChangedObject<'_>, pool: PlannedPool<'_>, cause: &NodeCause) -> Self {
         let name = pool.change.name.as_str();
         let find_change = |kind, pool: &str| {
             object
-                .details
-                .changes
+                .impacts
                 .iter()
                 .filter(|change| change.list() == Some(kind))
                 .filter(|change| change.pools.first().is_some_and(|affected| affected.pool == pool))

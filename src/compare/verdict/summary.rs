@@ -79,14 +79,15 @@ pub(crate) struct Summary {
 
 impl Summary {
     pub(super) fn new(comparison: &Comparison<'_>, exit: ExitPolicy<'_>) -> Self {
-        let Comparison { diff, diagnostics, .. } = comparison;
-        let is_unpaired = diff.open.iter().any(|open| matches!(open.why, OpenReason::Pairing(_)));
-        let objects = || diff.objects.iter();
+        let diagnostics = &comparison.diagnostics;
+        let is_unpaired =
+            comparison.open.iter().any(|open| matches!(open.why, OpenReason::Pairing(_)));
+        let objects = || comparison.objects.iter();
         Self {
             is_unusable: matches!(exit, ExitPolicy::Report { is_complete, .. }
-                if !is_complete || is_unpaired || !diff.unreadable.is_empty()),
+                if !is_complete || is_unpaired || !comparison.unreadable.is_empty()),
             has_unread_input: matches!(exit, ExitPolicy::Report { is_complete: false, .. }),
-            is_rejected_by_server: !diff.refused.is_empty()
+            is_rejected_by_server: !comparison.refused.is_empty()
                 || objects().any(ChangedObject::is_removed_in_use),
             rejects_blocked: exit.rejects(RiskKind::UpdatesBlocked),
             side_effect: diagnostics.find_side_effect(),

@@ -14,11 +14,10 @@ use crate::base::message::Message;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::compare::impact::{
-    Change, FlavorEffect, ImpactEntryKind, ImpactKind, find_potential_risk,
+    FlavorEffect, Impact, ImpactEntryKind, ImpactKind, find_potential_risk,
 };
-use crate::compare::plan::{ChangeState, ComparedObject, NO_SHOOTS, OpenReason};
+use crate::compare::plan::{ChangeState, ChangedObject, NO_SHOOTS, OpenReason};
 
 /// What a change would do to a Shoot that uses its entry.
 struct UnseenHarm {
@@ -35,7 +34,8 @@ impl<'a> Assessment<'a> {
         // A change that removes the last Shoots shows what they used.
         let removes_shoots = self
             .comparison
-            .objects()
+            .objects
+            .iter()
             .any(|object| object.is_shoot() && object.state == ChangeState::Removed);
         if !matches!(self.exit, ExitPolicy::Gate)
             || self.policy.policy.allow_missing.shoots
@@ -43,8 +43,8 @@ impl<'a> Assessment<'a> {
         {
             return reported;
         }
-        for object in self.comparison.objects() {
-            if object.details.lacks_shoots
+        for object in &self.comparison.objects {
+            if object.lacks_shoots
                 && !self.has_question_about_shoots(object)
                 && let Some(finding) = self.report_unseen_harm(object)
             {
@@ -56,18 +56,18 @@ impl<'a> Assessment<'a> {
         reported
     }
 
-    fn has_question_about_shoots(&self, object: ComparedObject<'_>) -> bool {
-        self.comparison.diff.open.iter().any(|question| {
+    fn has_question_about_shoots(&self, object: &ChangedObject<'_>) -> bool {
+        self.comparison.open.iter().any(|question| {
             matches!(question.why, OpenReason::NoShoots { .. })
                 && question.places.contains(&object.item.name_at())
         })
     }
 
     /// Reports the first edit whose risk the policy does not accept for all Shoots.
-    fn report_unseen_harm(&self, object: ComparedObject<'a>) -> Option<Reported> {
-        let (change, harm) = object.details.with_profiles(&object, |profiles| {
+    fn report_unseen_harm(&self, object: &'a ChangedObject<'a>) -> Option<Finding> {
+        let (change, harm) = object.with_profiles(|profiles| {
             let old = &profiles.old?.profile;
-            object.details.changes.iter().find_map(|change| {
+            object.impacts.iter().find_map(|change| {
                 let harm = self.find_harm(change, old)?;
                 let decision = self.policy.decide_for_landscape(harm.kind);
                 (decision == RiskDecision::Unaccepted).then_some((change, harm))
@@ -81,15 +81,11 @@ impl<'a> Assessment<'a> {
         );
         let place = change.new.unwrap_or_else(|| object.item.name_at());
         let finding =
-            Reported::without_rule(NO_SHOOTS, Severity::Warning, Origin::Input, place, message);
-        Some(finding.map(|base| Finding {
-            subject: Arc::clone(object.item.subject()),
-            help: Some(help),
-            ..base
-        }))
+            Finding::without_rule(NO_SHOOTS, Severity::Warning, Origin::Input, place, message);
+        Some(Finding { subject: Arc::clone(object.item.subject()), help: Some(help), ..finding })
     }
 
-    fn find_harm(&self, change: &Change<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
+    fn find_harm(&self, change: &Impact<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
         match change.kind() {
             ImpactKind::Removed => describe_removal(change, old),
             ImpactKind::Classification | ImpactKind::Stuck => self.describe_expiration(change, old),
@@ -100,7 +96,7 @@ impl<'a> Assessment<'a> {
     /// A date with enough notice leaves the owners time to react.
     fn describe_expiration(
         &self,
-        change: &Change<'_>,
+        change: &Impact<'_>,
         old: &CloudProfile<'_>,
     ) -> Option<UnseenHarm> {
         let risk = find_potential_risk(change)?;
@@ -121,7 +117,7 @@ impl<'a> Assessment<'a> {
 }
 
 /// The comparison itself asks for Shoots if a version is removed.
-fn describe_removal(change: &Change<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
+fn describe_removal(change: &Impact<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
     let entry = change.entry.as_ref()?;
     let noun = match entry.list {
         ImpactEntryKind::MachineType if is_usable(old, &entry.name) => "machine type",
@@ -136,7 +132,7 @@ fn describe_removal(change: &Change<'_>, old: &CloudProfile<'_>) -> Option<Unsee
 
 /// Describes a version on which pools would not keep their image.
 fn describe_replacement(
-    change: &Change<'_>,
+    change: &Impact<'_>,
     old: &CloudProfile<'_>,
     now: Time,
 ) -> Option<UnseenHarm> {

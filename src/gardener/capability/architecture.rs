@@ -10,7 +10,7 @@ use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
 /// Returns the architecture of a machine type: the `architecture` capability if it has exactly one
 /// value after defaulting, otherwise the legacy field.
 #[must_use]
-pub fn resolve_for_machine_type<'t>(
+pub(crate) fn resolve_for_machine_type<'t>(
     machine_type: &MachineType<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Option<&'t str> {
@@ -24,7 +24,7 @@ pub fn resolve_for_machine_type<'t>(
 /// flavors supports every defined architecture. Otherwise the flavors determine the result, with
 /// the legacy list as a fallback.
 #[must_use]
-pub fn list_for_version<'t>(
+pub(crate) fn list_for_version<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<&'t str> {
@@ -44,7 +44,7 @@ pub fn list_for_version<'t>(
 /// architectures if it has no flavors. The result is in source order, whereas the API server's
 /// order is unspecified.
 #[must_use]
-pub fn list_for_flavors<'t>(
+pub(crate) fn list_for_flavors<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<Spanned<&'t str>> {
@@ -58,7 +58,7 @@ pub fn list_for_flavors<'t>(
 
 /// Returns the distinct architectures that a version's flavors list explicitly, in source order.
 #[must_use]
-pub fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'t str>> {
+pub(crate) fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'t str>> {
     distinct_spanned(
         version
             .capability_flavors
@@ -79,9 +79,3 @@ fn distinct_names<'a, 't: 'a>(
 ) -> Vec<&'t str> {
     distinct_spanned(values).into_iter().map(|value| value.value).collect()
 }
-
-#[doc(hidden)]
-pub use self::{
-    list_for_flavors as of_flavors, list_for_version as of_version,
-    resolve_for_machine_type as of_machine_type,
-};

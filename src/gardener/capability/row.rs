@@ -109,7 +109,7 @@ pub struct CapabilityRow<'t> {
 
 /// Interns rows, so that each capability map is encoded once and equal rows share an ID.
 #[derive(Debug)]
-pub struct RowCache<'l, 'a, 't> {
+pub(crate) struct RowCache<'l, 'a, 't> {
     layout: &'l BitLayout<'t>,
     rows: Vec<CapabilityRow<'t>>,
     numbers: Vec<(&'a Capabilities<'t>, usize)>,
@@ -124,12 +124,12 @@ pub struct Bit<'t> {
 
 impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     #[must_use]
-    pub fn new(layout: &'l BitLayout<'t>) -> Self {
+    pub(crate) fn new(layout: &'l BitLayout<'t>) -> Self {
         Self { layout, rows: Vec::new(), numbers: Vec::new() }
     }
 
     /// Returns the row ID of a long-lived capability map, caching the result.
-    pub fn number(&mut self, map: &'a Capabilities<'t>) -> usize {
+    pub(crate) fn number(&mut self, map: &'a Capabilities<'t>) -> usize {
         // The address is only a cache key: on a miss, `add` finds an equal row by value.
         if let Some((_, number)) = self.numbers.iter().find(|(cached, _)| ptr::eq(*cached, map)) {
             return *number;
@@ -140,19 +140,13 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     }
 
     /// Returns the row ID of a temporary capability map.
-    pub fn add(&mut self, capabilities: &Capabilities<'t>) -> usize {
+    pub(crate) fn add(&mut self, capabilities: &Capabilities<'t>) -> usize {
         let row = self.layout.row(capabilities);
         if let Some(number) = self.rows.iter().position(|cached| *cached == row) {
             return number;
         }
         self.rows.push(row);
         self.rows.len() - 1
-    }
-
-    /// Returns the rows with the given IDs.
-    #[must_use]
-    pub fn of(&self, numbers: &[usize]) -> Vec<CapabilityRow<'t>> {
-        numbers.iter().filter_map(|number| self.rows.get(*number).cloned()).collect()
     }
 }
 
@@ -184,18 +178,18 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the number of capabilities.
     #[must_use]
-    pub fn capabilities(&self) -> usize {
+    pub(crate) fn capabilities(&self) -> usize {
         self.columns.len()
     }
 
     /// Returns the name of the capability at the given index.
     #[must_use]
-    pub fn name(&self, capability: usize) -> &'t str {
+    pub(crate) fn name(&self, capability: usize) -> &'t str {
         self.columns.get(capability).map_or("", |column| column.name)
     }
 
     /// All bits, most preferred first.
-    pub fn bits(&self) -> impl Iterator<Item = (usize, Bit<'t>)> + '_ {
+    pub(crate) fn bits(&self) -> impl Iterator<Item = (usize, Bit<'t>)> + '_ {
         self.columns.iter().flat_map(|column| {
             column.values.iter().enumerate().map(|(offset, value)| {
                 (column.first_bit + offset, Bit { capability: column.name, value })
@@ -265,7 +259,7 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the indices of the capabilities in which two rows differ.
     #[must_use]
-    pub fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
+    pub(crate) fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
         (0..self.columns.len()).filter(|capability| self.differs_in(*capability, a, b)).collect()
     }
 
@@ -308,7 +302,7 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the most preferred value that `winner` has and `loser` lacks.
     #[must_use]
-    pub fn deciding(
+    pub(crate) fn deciding(
         &self,
         winner: &CapabilityRow<'t>,
         loser: &CapabilityRow<'t>,
@@ -338,7 +332,7 @@ impl<'t> BitLayout<'t> {
 impl<'t> CapabilityRow<'t> {
     /// Whether a bit is set.
     #[must_use]
-    pub fn has(&self, bit: usize) -> bool {
+    pub(crate) fn has(&self, bit: usize) -> bool {
         let (word, mask) = locate_bit(bit);
         self.known.get(word).is_some_and(|bits| bits & mask != 0)
     }
@@ -357,7 +351,7 @@ impl<'t> CapabilityRow<'t> {
 
     /// Returns the bits used for ranking.
     #[must_use]
-    pub fn preference(&self) -> &[u64] {
+    pub(crate) fn preference(&self) -> &[u64] {
         &self.known
     }
 

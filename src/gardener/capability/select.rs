@@ -15,7 +15,7 @@ pub enum SelectionOutcome {
 impl SelectionOutcome {
     /// Returns the selected candidate and the tied candidates.
     #[must_use]
-    pub fn parts(&self) -> (Option<usize>, &[usize]) {
+    pub(crate) fn parts(&self) -> (Option<usize>, &[usize]) {
         match self {
             Self::Nothing => (None, &[]),
             Self::One(index) => (Some(*index), &[]),
@@ -86,7 +86,7 @@ pub fn select_as_documented<'t>(
 
 /// Applies the operator guide's algorithm and records every elimination step.
 #[must_use]
-pub fn documented_steps<'t>(
+pub(crate) fn documented_steps<'t>(
     layout: &BitLayout<'t>,
     machine: &CapabilityRow<'t>,
     candidates: &[CapabilityRow<'t>],

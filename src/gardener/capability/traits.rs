@@ -30,7 +30,7 @@ pub(crate) fn is_absence(value: &str) -> bool {
 
 /// A well-known capability that can be inferred from keywords in names and versions.
 #[derive(Debug)]
-pub struct WellKnownCapability {
+pub(crate) struct WellKnownCapability {
     /// The capability name.
     pub name: &'static str,
     /// The values, most preferred first.
@@ -44,7 +44,7 @@ pub struct WellKnownCapability {
 }
 
 /// The capabilities with unambiguous keywords.
-pub static FAMILIAR: [WellKnownCapability; 6] = [
+pub(crate) static FAMILIAR: [WellKnownCapability; 6] = [
     WellKnownCapability {
         name: super::ARCHITECTURE,
         values: &super::ARCHITECTURES,
@@ -118,14 +118,14 @@ const fn pair_suffixes<const N: usize>(
 }
 
 /// Splits a name or pre-release suffix into lowercase words.
-pub fn words(text: &str) -> impl Iterator<Item = String> {
+pub(crate) fn words(text: &str) -> impl Iterator<Item = String> {
     split_words(text).map(str::to_ascii_lowercase)
 }
 
 /// Whether a word in a pre-release suffix indicates a feature. `values` contains the defined
 /// capability values in lowercase.
 #[must_use]
-pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
+pub(crate) fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
     !STAGES.contains(&word) && (is_variant_suffix(word) || values.contains(word))
 }
 
@@ -147,7 +147,3 @@ fn normalize_feature(word: String) -> Option<String> {
     }
     Some(word)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::WellKnownCapability as Familiar;

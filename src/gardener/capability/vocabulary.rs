@@ -9,9 +9,9 @@ use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 
 /// The name of the only mandatory capability.
-pub const ARCHITECTURE: &str = "architecture";
+pub(crate) const ARCHITECTURE: &str = "architecture";
 /// The architectures that Gardener supports.
-pub const ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
+pub(crate) const ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
 
 /// Capability definitions by name. A duplicate overrides the values of the earlier definition but
 /// keeps its position.
@@ -50,7 +50,7 @@ impl<'t> Definition<'t> {
 
     /// Whether the value is defined.
     #[must_use]
-    pub fn has(&self, value: &str) -> bool {
+    pub(crate) fn has(&self, value: &str) -> bool {
         self.known.contains(value)
     }
 }
@@ -85,31 +85,31 @@ impl<'t> Vocabulary<'t> {
 
     /// Looks up a definition by name.
     #[must_use]
-    pub fn get(&self, name: &str) -> Option<&Definition<'t>> {
+    pub(crate) fn get(&self, name: &str) -> Option<&Definition<'t>> {
         self.positions.get(name).and_then(|index| self.definitions.get(*index))
     }
 
     /// The names of all capabilities, in order of preference.
-    pub fn names(&self) -> impl Iterator<Item = &'t str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &'t str> {
         self.definitions.iter().map(|definition| definition.name.value)
     }
 
     /// Returns the values of the `architecture` capability, or an empty slice if it is undefined.
     #[must_use]
-    pub fn architectures(&self) -> &[Spanned<&'t str>] {
+    pub(crate) fn architectures(&self) -> &[Spanned<&'t str>] {
         self.get(ARCHITECTURE).map_or(&[], |definition| &definition.values)
     }
 
     /// Whether an image version has no flavors although multiple architectures make them mandatory.
     #[must_use]
-    pub fn lacks_flavors(&self, version: &MachineImageVersion<'_>) -> bool {
+    pub(crate) fn lacks_flavors(&self, version: &MachineImageVersion<'_>) -> bool {
         version.capability_flavors.is_empty() && self.architectures().len() > 1
     }
 
     /// Counts the image versions without mandatory flavors. The API server rejects them on create,
     /// but converts them when a legacy profile is updated.
     #[must_use]
-    pub fn lacking(&self, images: &[MachineImage<'_>]) -> usize {
+    pub(crate) fn lacking(&self, images: &[MachineImage<'_>]) -> usize {
         images
             .iter()
             .flat_map(|image| image.versions.iter())
@@ -135,7 +135,7 @@ impl<'t> Vocabulary<'t> {
 
 /// Returns a capability's explicit values, or an empty slice if it is omitted.
 #[must_use]
-pub fn declared_values<'a, 't>(
+pub(crate) fn declared_values<'a, 't>(
     capabilities: &'a Capabilities<'t>,
     name: &str,
 ) -> &'a [Spanned<&'t str>] {

@@ -94,12 +94,17 @@ const GPUS: [&str; 3] = ["nvidia", "amd", "intel"];
 
 /// Looks up a worker capability by name for a provider type.
 #[must_use]
-pub fn worker_capability(name: &str, profile_type: &str) -> Option<&'static WorkerCapability> {
+pub(crate) fn worker_capability(
+    name: &str,
+    profile_type: &str,
+) -> Option<&'static WorkerCapability> {
     list_for_provider(profile_type).find(|capability| capability.name == name)
 }
 
 /// Returns the worker capabilities of a provider type, highest priority first.
-pub fn list_for_provider(profile_type: &str) -> impl Iterator<Item = &'static WorkerCapability> {
+pub(crate) fn list_for_provider(
+    profile_type: &str,
+) -> impl Iterator<Item = &'static WorkerCapability> {
     WORKER_CAPABILITIES.iter().filter(move |capability| {
         capability.provider.is_none_or(|provider| provider == profile_type)
     })
@@ -109,7 +114,7 @@ pub fn list_for_provider(profile_type: &str) -> impl Iterator<Item = &'static Wo
 ///
 /// Each definition includes the flavor default, even if manifests may not use that value. This
 /// keeps a flavor without a feature compatible with pools that do not require it.
-pub fn add_to(profile: &mut CloudProfile<'_>) {
+pub(crate) fn add_to(profile: &mut CloudProfile<'_>) {
     if profile.machine_capabilities.is_empty() {
         return;
     }
@@ -184,7 +189,7 @@ impl WorkerRequirements {
 
     /// Derives the requirements of a worker pool, given its Shoot's provider type.
     #[must_use]
-    pub fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
+    pub(crate) fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
         Self {
             secure_boot: *worker.secure_boot == Some(true),
             in_place: worker.is_in_place(),
@@ -211,13 +216,13 @@ impl WorkerRequirements {
 
     /// Returns the value required for a capability, if any.
     #[must_use]
-    pub fn value(self, capability: &str) -> Option<&'static str> {
+    pub(crate) fn value(self, capability: &str) -> Option<&'static str> {
         self.values().find(|(name, _)| *name == capability).map(|(_, value)| value)
     }
 
     /// Converts the requirements to an explicit capability map.
     #[must_use]
-    pub fn capabilities<'t>(self) -> Capabilities<'t> {
+    pub(crate) fn capabilities<'t>(self) -> Capabilities<'t> {
         let span = Span::default();
         self.values()
             .map(|(name, value)| Capability {
@@ -241,7 +246,3 @@ impl WorkerRequirements {
 fn enables_trusted_launch(config: &ProviderConfig<'_>) -> bool {
     *config.whole.field("trustedLaunch").field("enabled").boolean() == Some(true)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{WorkerRequirements as Demand, list_for_provider as of_type};

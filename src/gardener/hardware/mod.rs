@@ -157,7 +157,7 @@ impl<'c> HardwareIndex<'c> {
 
     fn is_unknown_column(&self, catalog: &MachineCatalog, feature: &str) -> bool {
         let mut columns = self.unknown_columns.iter();
-        columns.any(|(owner, name)| std::ptr::eq(*owner, catalog) && *name == feature)
+        columns.any(|(owner, name)| owner.name == catalog.name && *name == feature)
     }
 
     fn list_ignored_subjects(
@@ -166,7 +166,7 @@ impl<'c> HardwareIndex<'c> {
     ) -> impl Iterator<Item = &ColumnSubject> {
         let columns = self.ignored_columns.iter();
         columns
-            .filter(move |column| std::ptr::eq(column.catalog, catalog))
+            .filter(move |column| column.catalog.name == catalog.name)
             .map(|column| &column.subject)
     }
 

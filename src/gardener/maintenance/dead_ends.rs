@@ -77,7 +77,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the classification changes in a time range, sorted by date. Within a date,
     /// Kubernetes comes first, followed by images in profile order.
     #[must_use]
-    pub fn transitions(&self, from: Time, until: Time) -> Vec<Transition<'t>> {
+    pub(crate) fn transitions(&self, from: Time, until: Time) -> Vec<Transition<'t>> {
         let profile = self.matcher.profile();
         let mut transitions = Vec::new();
         let mut add = |image: Option<&'t str>, version: &ExpirableVersion<'t>| {

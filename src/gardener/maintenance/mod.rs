@@ -31,19 +31,22 @@ use crate::base::pool::{Detach, TextPool};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{self, IndexedMachineType, Matcher};
 
-pub use dead_ends::{DeadEndVersion, StuckOn, Transition};
+pub use dead_ends::StuckOn;
+pub(crate) use dead_ends::{DeadEndVersion, Transition};
 pub(crate) use deprecated_targets::DeprecatedTargetReason;
-pub use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget};
+pub(crate) use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget};
 pub(crate) use excluded_targets::ExcludedTargets;
-pub use image::{CandidateExclusion, ImageFilter, ImageStep, ImagesFault, InPlaceFault};
-pub use kubernetes::KubernetesStep;
+pub use image::CandidateExclusion;
+pub(crate) use image::{ImageFilter, ImageStep, ImagesFault, InPlaceFault};
+pub(crate) use kubernetes::KubernetesStep;
 pub use plan_cache::PlanCache;
 pub(crate) use target_removal::TargetRemoval;
-pub use timeline::{SimulatedWindow, just_after};
-pub use upgrade_paths::UpgradePath;
+pub use timeline::SimulatedWindow;
+pub use timeline::just_after;
+pub(crate) use upgrade_paths::UpgradePath;
 
 /// The default container runtime interface of a worker pool.
-pub const DEFAULT_CRI: &str = "containerd";
+pub(crate) const DEFAULT_CRI: &str = "containerd";
 
 /// The defaulted Shoot fields that are relevant to maintenance.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -280,7 +283,7 @@ impl ForcedUpdateScope {
 impl Strategy {
     /// Parses an `updateStrategy` value.
     #[must_use]
-    pub fn of(word: Option<&str>) -> Self {
+    pub(crate) fn of(word: Option<&str>) -> Self {
         match word {
             Some("patch") => Self::Patch,
             Some("minor") => Self::Minor,
@@ -309,7 +312,7 @@ impl Strategy {
 
     /// Returns the widest scope of an automatic update.
     #[must_use]
-    pub fn reach(self) -> UpdateScope {
+    pub(crate) fn reach(self) -> UpdateScope {
         match self {
             Self::Patch => UpdateScope::Minor,
             Self::Minor => UpdateScope::Major,
@@ -318,7 +321,7 @@ impl Strategy {
     }
 
     #[must_use]
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Patch => "patch",
             Self::Minor => "minor",
@@ -330,7 +333,7 @@ impl Strategy {
 impl UpdateCause<'_> {
     /// Whether the update is forced regardless of the Shoot's settings.
     #[must_use]
-    pub fn forces(&self) -> bool {
+    pub(crate) fn forces(&self) -> bool {
         *self != Self::Automatic
     }
 }
@@ -421,7 +424,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Returns the first machine type with the given name.
     #[must_use]
-    pub fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
+    pub(crate) fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
         self.machines.get(name).map(|index| &self.matcher.machines()[*index])
     }
 
@@ -497,7 +500,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
 impl<'t> MaintenancePlan<'t> {
     /// Iterates over the outcomes of all versions.
-    pub fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
+    pub(crate) fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
         let images = self.images.iter().flatten().map(|step| &step.outcome);
         let workers = self.workers_kubernetes.iter().map(|step| &step.outcome);
         images.chain(std::iter::once(&self.kubernetes.outcome)).chain(workers)
@@ -509,7 +512,7 @@ impl<'t> MaintenancePlan<'t> {
     }
 
     #[must_use]
-    pub fn fails(&self) -> bool {
+    pub(crate) fn fails(&self) -> bool {
         self.images.is_err() || self.outcomes().any(Outcome::fails)
     }
 
@@ -549,13 +552,3 @@ impl<'t> Cluster<'t> {
         after
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AffectedPoolFilter as Only, CandidateExclusion as Removed, CandidateSkipReason as Aside,
-    DeadEndVersion as Stuck, DeprecatedTarget as Withdrawn, ForcedUpdateScope as Next,
-    ImageFilter as Filter, MaintainedPool as Pool, MaintenancePlan as Plan, NoUpdateReason as Stay,
-    PlanCache as Plans, SimulatedWindow as Window, UpdateCause as Cause, UpdateFailure as Fault,
-    UpdateMethod as How, UpdateScope as Reach, UpgradePath as Way, VersionUpdate as Move,
-};

@@ -25,7 +25,7 @@ impl<'t> PlanCache<'t> {
 
     /// Returns the planner for the profile.
     #[must_use]
-    pub fn maintenance(&self) -> &Maintenance<'t, 't, 't> {
+    pub(crate) fn maintenance(&self) -> &Maintenance<'t, 't, 't> {
         &self.maintenance
     }
 

@@ -21,7 +21,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the lifecycle dates of the Kubernetes versions and the Shoot's images that take
     /// effect within the inclusive time range.
     #[must_use]
-    pub fn dates(&self, cluster: &Cluster<'_>, from: Time, until: Time) -> BTreeSet<Time> {
+    pub(crate) fn dates(&self, cluster: &Cluster<'_>, from: Time, until: Time) -> BTreeSet<Time> {
         let profile = self.matcher.profile();
         let used: HashSet<String> =
             cluster.pools.iter().filter_map(|pool| Some(pool.image?.name.to_lowercase())).collect();
@@ -64,7 +64,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns the next date at which maintenance would update the Shoot or fail.
     #[must_use]
-    pub fn next_event(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
+    pub(crate) fn next_event(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
         self.dates(cluster, after, Time::MAX).into_iter().find(|date| {
             let plan = self.plan(cluster, just_after(*date));
             plan.moves() || plan.fails()
@@ -73,7 +73,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns an upper bound on the number of windows with updates. At worst, each component steps
     /// through every version in its list.
-    pub(crate) fn max_update_windows(&self, cluster: &Cluster<'_>) -> usize {
+    pub fn max_update_windows(&self, cluster: &Cluster<'_>) -> usize {
         let versions =
             self.matcher.versions().len() + self.matcher.profile().kubernetes_versions.len() + 2;
         versions.saturating_mul(2 * cluster.pools.len() + 2)

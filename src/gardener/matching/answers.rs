@@ -47,6 +47,7 @@ pub enum QueriedSide {
 
 /// The result of a compatibility query.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct MatchResults<'m, 'a, 't> {
     /// Whether the query specifies machine types, images or both.
     pub asked: QueriedSide,
@@ -121,7 +122,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the admission result for a pair, ignoring the version's lifecycle.
     #[must_use]
-    pub fn verdict(
+    pub(crate) fn verdict(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -133,7 +134,7 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Returns the admission result for a pair and a worker pool. Pool requirements apply only in
     /// the worker capabilities preview.
     #[must_use]
-    pub fn verdict_for(
+    pub(crate) fn verdict_for(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,

@@ -74,7 +74,7 @@ pub enum NoBastion<'t> {
 
 /// Why an image version is ineligible for the bastion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum VersionExclusion<'t> {
+pub(crate) enum VersionExclusion<'t> {
     /// The version is not currently classified as supported.
     Classified(CurrentClassification<'t>),
     /// The version is incompatible with the machine type.
@@ -85,7 +85,7 @@ pub enum VersionExclusion<'t> {
 
 /// Why a machine type is not selected for the bastion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MachineExclusion {
+pub(crate) enum MachineExclusion {
     /// It is marked as unusable.
     Unusable,
     /// Its architecture cannot be determined.
@@ -227,7 +227,7 @@ fn is_eligible(
 
 /// Returns why the version at the given index is ineligible for a machine type.
 #[must_use]
-pub fn version_exclusion<'t>(
+pub(crate) fn version_exclusion<'t>(
     matcher: &Matcher<'_, 't>,
     machine: &IndexedMachineType<'_, '_>,
     version: usize,
@@ -249,7 +249,7 @@ pub fn version_exclusion<'t>(
 
 /// Returns why automatic selection skips each machine type, or `None` for the selected one.
 #[must_use]
-pub fn machine_exclusions(
+pub(crate) fn machine_exclusions(
     machines: &[IndexedMachineType<'_, '_>],
     architectures: &BTreeSet<&str>,
 ) -> Vec<Option<MachineExclusion>> {

@@ -11,7 +11,7 @@ use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher
 
 /// The worker pool settings that affect image defaulting.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ImageRequest<'w> {
+pub(crate) struct ImageRequest<'w> {
     /// The image name, or `None` for any image.
     pub image: Option<&'w str>,
     /// A version or version prefix. `None` or empty means any.
@@ -33,8 +33,6 @@ pub enum DefaultImageVersion<'m, 'a, 't> {
         version: &'m IndexedImageVersion<'a, 't>,
         /// Whether all candidates are deprecated.
         only_deprecated: bool,
-        /// The number of candidates.
-        candidates: usize,
     },
     /// The version is kept as written, whether it exists or not.
     Kept,
@@ -62,7 +60,7 @@ pub enum DefaultFault {
 
 /// A version prefix, consisting of a major and an optional minor version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct VersionPrefix {
+pub(crate) struct VersionPrefix {
     /// The major version, or `None` for any.
     pub major: Option<u64>,
     /// The minor version, or `None` for any.
@@ -74,7 +72,7 @@ impl VersionPrefix {
     /// major version; the second is used only if there are exactly two. An empty component matches
     /// anything. Returns `None` if a used component is not numeric.
     #[must_use]
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let parts: Vec<&str> = text.split('.').collect();
         let minor = if parts.len() == 2 { parse_component(parts[1])? } else { None };
         Some(Self { major: parse_component(parts[0])?, minor })
@@ -83,13 +81,13 @@ impl VersionPrefix {
     /// Whether the API server ignores part of the prefix. With more than three components, it uses
     /// only the first.
     #[must_use]
-    pub fn drops_parts(text: &str) -> bool {
+    pub(crate) fn drops_parts(text: &str) -> bool {
         text.split('.').count() > 3
     }
 
     /// Whether a version has this prefix.
     #[must_use]
-    pub fn matches(self, version: &version::Version<'_>) -> bool {
+    pub(crate) fn matches(self, version: &version::Version<'_>) -> bool {
         self.major.is_none_or(|major| version.major == major)
             && self.minor.is_none_or(|minor| version.minor == minor)
     }
@@ -111,7 +109,7 @@ fn parse_component(part: &str) -> Option<Option<u64>> {
 ///
 /// # Errors
 /// Fails if the API server would reject the Shoot.
-pub fn default_image<'m, 'a, 't>(
+pub(crate) fn default_image<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machine: Option<&IndexedMachineType<'a, 't>>,
     request: ImageRequest<'_>,
@@ -161,8 +159,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
     let candidates = search.list_candidates(image, prefix);
     for only_deprecated in [false, true] {
         if let Some(version) = find_highest(&candidates, only_deprecated, now) {
-            let candidates = candidates.len();
-            return Ok(DefaultImageVersion::Chosen { version, only_deprecated, candidates });
+            return Ok(DefaultImageVersion::Chosen { version, only_deprecated });
         }
     }
     Err(DefaultFault::NoCandidate {

@@ -78,7 +78,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Finds the index of a flavor with the given row, preferring the one at `near`.
     #[must_use]
-    pub fn flavor_with(
+    pub(crate) fn flavor_with(
         &self,
         version: &IndexedImageVersion<'a, 't>,
         row: &CapabilityRow<'t>,

@@ -30,28 +30,33 @@ use crate::gardener::capability::{
     WorkerRequirements, choose_flavor, select, select_as_documented,
 };
 
-pub use answers::{
-    ImageAnswer, MachineGroup, MatchRequest, MatchResults, PairVerdict, QueriedSide, VersionGroup,
-    ask,
+pub use answers::MatchRequest;
+pub use answers::ask;
+pub(crate) use answers::{
+    ImageAnswer, MachineGroup, MatchResults, PairVerdict, QueriedSide, VersionGroup,
 };
+pub use bastion::NoBastion;
 pub(crate) use bastion::find_bastion_version;
-pub use bastion::{
-    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
-    VersionExclusion, machine_exclusions, select_bastion, version_exclusion,
+pub use bastion::select_bastion;
+pub(crate) use bastion::{
+    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, VersionExclusion,
+    machine_exclusions, version_exclusion,
 };
 pub(crate) use classes::{MachineClass, VersionClass};
-pub use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak, ValueOrigins};
+pub use comparison::ValueOrigins;
+pub(crate) use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak};
 pub(crate) use default_image::default_image_in;
-pub use default_image::{
+pub(crate) use default_image::{
     DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image,
 };
 pub(crate) use flavor_names::NameFormatter;
-pub use flavors::{FlavorUse, OutrankedFlavor};
 pub(crate) use incompatibility::Incompatibility;
-pub use names::{NamePattern, VersionPattern};
+pub use names::NamePattern;
+pub(crate) use names::VersionPattern;
 pub(crate) use projects::{ProjectEntries, Projects};
-pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
-pub use regions::regions_without_machine_type;
+pub use query::Query;
+pub(crate) use query::{QueriedKind, ResolvedQuery, UnmatchedName};
+pub(crate) use regions::regions_without_machine_type;
 
 /// A profile indexed for matching, with per-machine-type and per-version data precomputed.
 #[derive(Debug)]
@@ -146,7 +151,7 @@ pub struct PairCompatibility {
 
 /// The detailed explanation of a match result.
 #[derive(Clone, Debug)]
-pub struct MatchExplanation<'t> {
+pub(crate) struct MatchExplanation<'t> {
     /// The conflicts of each flavor, empty if it is compatible. A legacy version or a version
     /// without flavors has a single entry.
     pub flavors: Vec<Vec<CapabilityConflict<'t>>>,
@@ -156,7 +161,7 @@ pub struct MatchExplanation<'t> {
 
 /// A capability in which a machine type and a flavor have no value in common.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CapabilityConflict<'t> {
+pub(crate) struct CapabilityConflict<'t> {
     /// The name of the capability.
     pub capability: &'t str,
     /// The values of the machine type.
@@ -200,7 +205,7 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Indexes a profile for worker pool queries. Its definitions must include the worker
     /// capabilities.
     #[must_use]
-    pub fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
+    pub(crate) fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
         let mut matcher = Self::new(profile);
         matcher.worker_results = (0..WorkerRequirements::COUNT)
             .map(|_| empty_cache(matcher.version_classes.len()))
@@ -210,7 +215,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Applies a worker pool's requirements to all subsequent queries.
     #[must_use]
-    pub fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
+    pub(crate) fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
             let required = self.layout.machine_row(&demand.capabilities());
             for machine in Arc::make_mut(&mut self.machines) {
@@ -230,13 +235,13 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the capability definitions, which are empty for a legacy profile.
     #[must_use]
-    pub fn vocabulary(&self) -> &Vocabulary<'t> {
+    pub(crate) fn vocabulary(&self) -> &Vocabulary<'t> {
         &self.vocabulary
     }
 
     /// The worker pool requirements applied to all queries, if any.
     #[must_use]
-    pub fn demand(&self) -> Option<WorkerRequirements> {
+    pub(crate) fn demand(&self) -> Option<WorkerRequirements> {
         self.demand
     }
 
@@ -247,7 +252,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The layout of the rows.
     #[must_use]
-    pub fn layout(&self) -> &BitLayout<'t> {
+    pub(crate) fn layout(&self) -> &BitLayout<'t> {
         &self.layout
     }
 
@@ -282,13 +287,13 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the number of machine type classes.
     #[must_use]
-    pub fn machine_classes(&self) -> usize {
+    pub(crate) fn machine_classes(&self) -> usize {
         self.machine_classes.len()
     }
 
     /// Returns the number of version classes.
     #[must_use]
-    pub fn version_classes(&self) -> usize {
+    pub(crate) fn version_classes(&self) -> usize {
         self.version_classes.len()
     }
 
@@ -323,7 +328,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Matches a machine type class against a version class.
     #[must_use]
-    pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
+    pub(crate) fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
         &self.results[version].get_or_init(|| self.compute_results(version))[machine]
     }
 
@@ -341,7 +346,7 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Matches a pair for a worker pool. Pool requirements apply only in the worker capabilities
     /// preview.
     #[must_use]
-    pub fn answer_for(
+    pub(crate) fn answer_for(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -374,7 +379,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Explains a match result.
     #[must_use]
-    pub fn reasons(
+    pub(crate) fn reasons(
         &self,
         machine: &IndexedMachineType<'a, 't>,
         version: &IndexedImageVersion<'a, 't>,
@@ -384,7 +389,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Explains a match result for a worker pool.
     #[must_use]
-    pub fn reasons_for(
+    pub(crate) fn reasons_for(
         &self,
         machine: &IndexedMachineType<'a, 't>,
         version: &IndexedImageVersion<'a, 't>,
@@ -453,7 +458,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns a capability's defaulted values and their origin.
     #[must_use]
-    pub fn values(
+    pub(crate) fn values(
         &self,
         capabilities: &Capabilities<'t>,
         capability: &str,
@@ -479,7 +484,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns a flavor's values and their origin, applying any flavor-specific default.
     #[must_use]
-    pub fn flavor_values(
+    pub(crate) fn flavor_values(
         &self,
         capabilities: &Capabilities<'t>,
         capability: &str,
@@ -497,7 +502,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the capability's flavor-specific default, if it has one.
     #[must_use]
-    pub fn by_default(&self, capability: &str) -> Option<&'static str> {
+    pub(crate) fn by_default(&self, capability: &str) -> Option<&'static str> {
         self.vocabulary.get(capability)?.by_default
     }
 
@@ -562,18 +567,3 @@ impl<'a, 't> Matcher<'a, 't> {
 fn empty_cache(versions: usize) -> Vec<OnceLock<Vec<PairCompatibility>>> {
     (0..versions).map(|_| OnceLock::new()).collect()
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    BastionChoice as Chosen, BastionChoiceReason as By, BastionSelection as Bastion,
-    CapabilityComparison as Comparison, CapabilityConflict as Clash, CapabilityValues as Values,
-    ComparedValues as Side, DefaultImageVersion as Default, ImageRequest as Wanted,
-    IndexedImageVersion as Version, IndexedMachineType as Machine, MachineExclusion as Passed,
-    MatchExplanation as Reasons, MatchRequest as Question, MatchResults as Answers,
-    OutrankedFlavor as Lost, PairCompatibility as Answer, PairVerdict as Verdict,
-    QueriedKind as Thing, QueriedSide as Asked, ResolvedQuery as Named, UnmatchedName as Missing,
-    ValueOrigins as Origins, VersionExclusion as Unfit, VersionPrefix as Prefix,
-    machine_exclusions as passed, regions_without_machine_type as without,
-    select_bastion as bastion, version_exclusion as unfit,
-};

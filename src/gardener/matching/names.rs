@@ -50,19 +50,19 @@ impl NamePattern {
 
     /// The pattern as the user wrote it.
     #[must_use]
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         &self.text
     }
 
     /// Whether the pattern is a glob.
     #[must_use]
-    pub fn is_glob(&self) -> bool {
+    pub(crate) fn is_glob(&self) -> bool {
         self.glob.is_some()
     }
 
     /// Whether the pattern matches `name`.
     #[must_use]
-    pub fn matches(&self, name: &str) -> bool {
+    pub(crate) fn matches(&self, name: &str) -> bool {
         self.text == name || self.glob.as_ref().is_some_and(|glob| glob.matches(name))
     }
 }
@@ -99,32 +99,32 @@ impl VersionPattern {
 
     /// Restricts the pattern to the versions of the matching images.
     #[must_use]
-    pub fn for_image(self, image: NamePattern) -> Self {
+    pub(crate) fn for_image(self, image: NamePattern) -> Self {
         Self { image: Some(image), ..self }
     }
 
     /// Whether the pattern applies to the versions of this image.
     #[must_use]
-    pub fn applies_to(&self, image: &str) -> bool {
+    pub(crate) fn applies_to(&self, image: &str) -> bool {
         self.image.as_ref().is_none_or(|pattern| pattern.matches(image))
     }
 
     /// The pattern as the user wrote it.
     #[must_use]
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         self.name.text()
     }
 
     /// Whether the pattern is a glob, which is not valid in a Shoot.
     #[must_use]
-    pub fn is_glob(&self) -> bool {
+    pub(crate) fn is_glob(&self) -> bool {
         self.name.is_glob()
     }
 
     /// Returns the indices of the matching versions. An exact match takes precedence over prefix
     /// matches.
     #[must_use]
-    pub fn among(&self, versions: &[&str]) -> Vec<usize> {
+    pub(crate) fn among(&self, versions: &[&str]) -> Vec<usize> {
         let named = list_positions(versions, |version| self.name.matches(version));
         match self.prefix {
             Some(prefix) if named.is_empty() => list_positions(versions, |version| {

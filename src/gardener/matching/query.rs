@@ -62,7 +62,7 @@ impl Query {
 
     /// Returns the queried version if there is exactly one and a Shoot could specify it.
     #[must_use]
-    pub fn version(&self) -> Option<&str> {
+    pub(crate) fn version(&self) -> Option<&str> {
         match &self.versions[..] {
             [pattern] if !pattern.is_glob() => Some(pattern.text()),
             _ => None,
@@ -71,7 +71,7 @@ impl Query {
 
     /// Whether the query specifies a single machine type by its exact name.
     #[must_use]
-    pub fn names_one_machine_type(&self) -> bool {
+    pub(crate) fn names_one_machine_type(&self) -> bool {
         matches!(&self.machine_types[..], [pattern] if !pattern.is_glob())
     }
 
@@ -157,7 +157,7 @@ fn match_names(
 impl<'t> Matcher<'_, 't> {
     /// Returns the names of all entries of one kind, in profile order.
     #[must_use]
-    pub fn names(&self, kind: QueriedKind) -> Vec<&'t str> {
+    pub(crate) fn names(&self, kind: QueriedKind) -> Vec<&'t str> {
         let profile = self.profile();
         let versions = self.versions().iter();
         match kind {

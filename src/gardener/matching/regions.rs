@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::{CloudProfile, Region, Zone};
 
 /// Returns the regions in which a machine type is unavailable in every zone. Regions without zones
 /// are ignored.
-pub fn regions_without_machine_type<'p, 't>(
+pub(crate) fn regions_without_machine_type<'p, 't>(
     profile: &'p CloudProfile<'t>,
     machine_type: &'p str,
 ) -> impl Iterator<Item = &'p Region<'t>> {

@@ -217,7 +217,7 @@ fn merge_image_versions<'t>(
         |version| *version.version(),
         |_, source| MergedEntry::new(source),
         |merged, provenance, version| {
-            if says_more_than_a_date(version) {
+            if replaces_parent_version(version) {
                 *merged = version.clone();
                 provenance.source.replace();
             } else {
@@ -230,7 +230,7 @@ fn merge_image_versions<'t>(
 
 /// Whether an override sets a field that makes it replace the parent's version entirely.
 #[must_use]
-pub fn says_more_than_a_date(version: &MachineImageVersion<'_>) -> bool {
+pub(crate) fn replaces_parent_version(version: &MachineImageVersion<'_>) -> bool {
     let is_set = |text: Option<&str>| text.is_some_and(|text| !text.is_empty());
     !version.architectures.is_empty()
         || !version.capability_flavors.is_empty()

@@ -14,19 +14,26 @@ mod render;
 mod stored;
 mod verbs;
 
-pub use changes::{
-    CaBundleAddition, EntryOverride, FieldChange, OverrideKind, ProfileOverrides, run_together,
+pub(crate) use changes::{
+    EntryOverride, FieldChange, OverrideKind, ProfileOverrides, run_together,
 };
 pub use convert::convert_to_parent_format;
 pub(crate) use convert::{architecture_flavor, architecture_only, versions_mut};
 pub(crate) use lifecycle::{find_expiration, find_replaced_expiration, is_complete_override};
 pub(crate) use list::keep_last_duplicates;
-pub use list::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, says_more_than_a_date};
-pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
+pub(crate) use list::{
+    EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, replaces_parent_version,
+};
+pub use prepare::DroppedVersions;
+pub use prepare::PreviousState;
+pub use prepare::apply_defaults;
+pub(crate) use prepare::{DroppedVersion, version_list};
+pub use render::RawObject;
 pub(crate) use render::array_or_null;
-pub use render::{RawObject, render, render_alone};
-pub use stored::stored;
-pub use verbs::{Verb, verbs};
+pub use render::render;
+pub(crate) use render::render_alone;
+pub(crate) use stored::stored;
+pub(crate) use verbs::{Verb, verbs};
 
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Spanned;
@@ -34,7 +41,7 @@ use crate::base::release::GardenerRelease;
 use crate::gardener::capability::{Vocabulary, architecture};
 
 /// The architecture used when none is specified.
-pub const DEFAULT_ARCHITECTURE: &str = "amd64";
+pub(crate) const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 /// The result of merging a NamespacedCloudProfile into its parent.
 #[derive(Clone, Debug)]
@@ -45,13 +52,6 @@ pub struct MergeResult<'t> {
     pub sources: MergeProvenance,
 }
 
-/// Merges a NamespacedCloudProfile into its defaulted and canonicalised parent. The child must
-/// already be in the parent's format (see [`convert_to_parent_format()`]).
-#[must_use]
-pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
-    merge_in(GardenerRelease::default(), parent.clone(), child)
-}
-
 pub(crate) fn merge_in<'t>(
     release: GardenerRelease,
     parent: CloudProfile<'t>,
@@ -60,12 +60,6 @@ pub(crate) fn merge_in<'t>(
     let mut merged = overlay_in(release, parent, child);
     fill_architectures(&mut merged.profile, &mut merged.sources);
     merged
-}
-
-/// Merges the profiles without applying defaults.
-#[must_use]
-pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
-    overlay_in(GardenerRelease::default(), parent.clone(), child)
 }
 
 pub(crate) fn overlay_in<'t>(
@@ -83,7 +77,7 @@ pub(crate) fn overlay_in<'t>(
 
 /// Merges an empty NamespacedCloudProfile into the parent.
 #[must_use]
-pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
+pub(crate) fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
     let mut sources = list::merge_lists(&mut profile, None, GardenerRelease::default());
     fill_architectures(&mut profile, &mut sources);
@@ -120,13 +114,3 @@ fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvena
         }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CaBundleAddition as Bundle, DroppedVersions as Dropped, EntryOverride as Change,
-    EntryProvenance as Source, MergeProvenance as Sources, MergeResult as Merged,
-    MergedEntry as Entry, OverrideKind as How, PreviousState as Before,
-    ProfileOverrides as Changes, RawObject as Raw, apply_defaults as default,
-    convert_to_parent_format as uniform,
-};

@@ -21,7 +21,7 @@ pub struct RawObject<'a> {
 }
 
 /// Renders `status.cloudProfileSpec` without `providerConfig`. `parent` and `child` are the merge
-/// inputs, and [`MergeResult::sources`] records which one each entry comes from.
+/// inputs, and `MergeResult::sources` records which one each entry comes from.
 #[must_use]
 pub fn render(
     merged: &MergeResult<'_>,
@@ -50,7 +50,7 @@ pub fn render(
 /// Renders the `status.cloudProfileSpec` of an empty NamespacedCloudProfile: the parent with
 /// defaulted architectures (see [`super::alone`]).
 #[must_use]
-pub fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
+pub(crate) fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
     render_spec(&parent.profile, raw, raw)
 }
 

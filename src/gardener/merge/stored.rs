@@ -12,7 +12,7 @@ use crate::gardener::merge::{DroppedVersions, RawObject};
 /// Renders a defaulted NamespacedCloudProfile as JSON, without the dropped entries. If `dropped` is
 /// `None`, preparation is skipped and empty lists are kept.
 #[must_use]
-pub fn stored(
+pub(crate) fn stored(
     object: RawObject<'_>,
     dropped: Option<&DroppedVersions>,
     purpose: SerializationPurpose,

@@ -11,7 +11,7 @@ use crate::gardener::merge::RawObject;
 
 /// A field that requires a custom RBAC verb.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Verb {
+pub(crate) struct Verb {
     /// The field of `spec`.
     pub field: &'static str,
     /// The verb on `namespacedcloudprofiles`, in lowercase as the API server checks it.
@@ -19,7 +19,7 @@ pub struct Verb {
 }
 
 impl Verb {
-    pub const ALL: [Self; 3] = [
+    pub(crate) const ALL: [Self; 3] = [
         Self { field: "kubernetes", name: "modify-spec-kubernetes" },
         Self { field: "machineImages", name: "modify-spec-machineimages" },
         Self { field: "providerConfig", name: "modify-spec-providerconfig" },
@@ -45,7 +45,7 @@ impl Verb {
 
 /// Returns the verbs required to create or update an object.
 #[must_use]
-pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
+pub(crate) fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
     let new = decode_spec(new);
     let old = old.map(decode_spec);
     let needs = |verb: &Verb| match &old {

@@ -14,7 +14,7 @@ use super::triggers::PoolPair;
 use crate::base::model::shoot::UpdateStrategy;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
-use crate::gardener::provider::find_spec;
+use crate::gardener::provider;
 
 /// What may differ between two states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -221,7 +221,8 @@ fn update_pool<'a>(
         pair: PoolPair {
             old,
             new,
-            rules: find_spec(*new.shoot.spec("provider.type").string()).map(|spec| &spec.nodes),
+            rules: provider::find(*new.shoot.spec("provider.type").string())
+                .map(|provider| &provider.nodes),
             minor: new.state.kubernetes_minor().unwrap_or(u64::MAX),
         },
         timing,

@@ -9,7 +9,7 @@ use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
 use crate::base::model::version::Version;
 use crate::base::source::{FileId, Place};
 use crate::gardener::apply::field_at;
-use crate::gardener::provider::find_spec;
+use crate::gardener::provider;
 use crate::gardener::provider::node_rules::InPlaceSupport;
 
 /// A worker pool after defaulting.
@@ -50,8 +50,8 @@ impl<'a> PoolState<'a> {
         }
         let own_version = worker.kubernetes_version();
         // A provider that cpcap does not know is taken to follow Gardener's contract for extensions.
-        let support = find_spec(*shoot.provider.provider_type)
-            .map_or(InPlaceSupport::Supported, |spec| spec.nodes.in_place);
+        let support = provider::find(*shoot.provider.provider_type)
+            .map_or(InPlaceSupport::Supported, |provider| provider.nodes.in_place);
         let strategy = if support == InPlaceSupport::Ignored { None } else { worker.strategy() };
         Self {
             name: *worker.name,

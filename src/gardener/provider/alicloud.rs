@@ -11,10 +11,8 @@ use crate::gardener::provider::lookup::{
 use crate::gardener::provider::machine_names::Scheme;
 use crate::gardener::provider::mapping::CoreVersion;
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{Provider, schema, worker_status};
 
@@ -46,16 +44,10 @@ pub(crate) static PROVIDER: Provider = Provider {
         needs_name: true,
         ..ArtifactLookup::plain(LookupStrategy::Flavors)
     },
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |_| ReferenceSyntax::AlicloudId,
     naming: Some(Scheme::Alicloud),
-    lists: &[],
     network: Some(NetworkLayout { zone_workers: &["workers", "worker"], ..NetworkLayout::VPC }),
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 static REGIONAL: RegionalProvider = RegionalProvider {

@@ -19,7 +19,6 @@ use crate::gardener::provider::node_rules::{
 };
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{Provider, schema, worker_status};
 
@@ -52,14 +51,8 @@ pub(crate) static PROVIDER: Provider = Provider {
         judges_shoots: true,
         ..ArtifactLookup::by_flavor(regional::add_candidates)
     },
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |_| ReferenceSyntax::Ami,
     naming: Some(Scheme::Aws),
-    lists: &[],
     network: Some(NetworkLayout {
         zone_workers: &["workers"],
         zone_others: &["public", "internal"],
@@ -77,6 +70,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         ]),
         uses_fault_domains: false,
     },
+    ..Provider::BASE
 };
 
 static REGIONAL: RegionalProvider = RegionalProvider {

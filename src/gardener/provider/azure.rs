@@ -34,7 +34,6 @@ use crate::gardener::provider::setting_lists::{
     NAME, REGION, SettingList, SettingQuery, UsedEntry,
 };
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{
     IMAGES, PROVIDER_CONFIG, Provider, derive, gcp, schema, value_formats, worker_status,
@@ -88,11 +87,6 @@ pub static PROVIDER: Provider = Provider {
         vocabulary: &[(ARCHITECTURE, &ARCHITECTURES), (NETWORKING, &[ACCELERATED, BASIC])],
         ..ArtifactLookup::by_flavor(add_candidates)
     },
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |field| {
         if field == "urn" { ReferenceSyntax::AzureUrn } else { ReferenceSyntax::AzureId }
     },
@@ -141,6 +135,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         ]),
         uses_fault_domains: true,
     },
+    ..Provider::BASE
 };
 
 /// The image reference fields, in the controllers' order of precedence.
@@ -149,11 +144,11 @@ const REFERENCE_FIELDS: &[&str] = &["urn", "communityGalleryImageID", "sharedGal
 const DOMAINS: [&str; 2] = ["countFaultDomains", "countUpdateDomains"];
 
 /// The capability for accelerated networking.
-pub const NETWORKING: &str = "azure-networking";
+pub(crate) const NETWORKING: &str = "azure-networking";
 /// The capability value for accelerated network interfaces.
-pub const ACCELERATED: &str = "accelerated";
+pub(crate) const ACCELERATED: &str = "accelerated";
 /// The capability value for non-accelerated network interfaces.
-pub const BASIC: &str = "basic";
+pub(crate) const BASIC: &str = "basic";
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if let Some(config) = mapping.part {

@@ -26,7 +26,7 @@ pub struct FlavorCandidate<'a, 't> {
 
 impl<'a, 't> FlavorCandidate<'a, 't> {
     /// Returns the candidate's row ID.
-    pub fn number(&self, rows: &mut RowCache<'_, 'a, 't>) -> usize {
+    pub(crate) fn number(&self, rows: &mut RowCache<'_, 'a, 't>) -> usize {
         match &self.capabilities {
             Cow::Borrowed(map) => rows.number(map),
             Cow::Owned(map) => rows.add(map),
@@ -36,7 +36,7 @@ impl<'a, 't> FlavorCandidate<'a, 't> {
 
 /// Converts an entry's flavors to candidates for a region. If `includes_global` is true, flavors
 /// with no mapping for the region are included.
-pub fn flavors<'a, 't>(
+pub(crate) fn flavors<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: Option<&str>,
     includes_global: bool,
@@ -59,7 +59,7 @@ pub fn flavors<'a, 't>(
 
 /// Converts a legacy entry to a single candidate.
 #[must_use]
-pub fn legacy_format<'a, 't>(
+pub(crate) fn legacy_format<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     capabilities: Capabilities<'t>,
     region: Option<&'a RegionMapping<'t>>,
@@ -76,7 +76,7 @@ pub fn legacy_format<'a, 't>(
 
 /// Collects a region's legacy mappings, keeping the last one per architecture.
 #[must_use]
-pub fn by_architecture<'a, 't>(
+pub(crate) fn by_architecture<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
 ) -> BTreeMap<&'t str, &'a RegionMapping<'t>> {

@@ -50,7 +50,7 @@ pub enum Decoding {
 impl ProviderChecks {
     /// The usual setup: a webhook that requires `providerConfig`, decodes it strictly and reports
     /// absolute field paths.
-    pub const WEBHOOK: Self = Self {
+    pub(crate) const WEBHOOK: Self = Self {
         judge: ValidatingComponent::Webhook,
         decoding: Decoding::Strict,
         needs_config: true,
@@ -59,7 +59,3 @@ impl ProviderChecks {
         unchecked_in_child: None,
     };
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ProviderChecks as Checks, ValidatingComponent as Judge};

@@ -28,7 +28,7 @@ pub struct NamespacedProfileConfig<'a, 't> {
 
 /// A NamespacedCloudProfile image version to be validated.
 #[derive(Debug)]
-pub struct ChildVersion<'a, 't> {
+pub(crate) struct ChildVersion<'a, 't> {
     /// The version and the provider image.
     pub core: CoreVersion<'a, 't>,
     /// Whether the version exists in the parent.
@@ -37,7 +37,7 @@ pub struct ChildVersion<'a, 't> {
 
 impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     #[must_use]
-    pub fn new(mapping: ImageMapping<'a, 't>, parent: &'a CloudProfile<'t>) -> Self {
+    pub(crate) fn new(mapping: ImageMapping<'a, 't>, parent: &'a CloudProfile<'t>) -> Self {
         let image_names = |images: &[MachineImage<'t>]| -> BTreeSet<&'t str> {
             images.iter().map(|image| *image.name).collect()
         };
@@ -53,24 +53,27 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
 
     /// Whether the parent has an image.
     #[must_use]
-    pub fn parent_has_image(&self, image: &str) -> bool {
+    pub(crate) fn parent_has_image(&self, image: &str) -> bool {
         self.parent_images.contains(image)
     }
 
     /// Whether the parent has a version.
     #[must_use]
-    pub fn parent_has(&self, version_id: ImageVersionName<'_>) -> bool {
+    pub(crate) fn parent_has(&self, version_id: ImageVersionName<'_>) -> bool {
         self.parent_versions.contains_key(&version_id.key())
     }
 
     /// Looks up an image version in the child.
     #[must_use]
-    pub fn own(&self, version_id: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'t>> {
+    pub(crate) fn own(
+        &self,
+        version_id: ImageVersionName<'_>,
+    ) -> Option<&'a MachineImageVersion<'t>> {
         self.own_versions.get(&version_id.key()).copied()
     }
 
     /// Iterates over the child's versions by name. The last duplicate wins.
-    pub fn own_versions(
+    pub(crate) fn own_versions(
         &self,
     ) -> impl Iterator<Item = (ImageVersionName<'t>, &'a MachineImageVersion<'t>)> + '_ {
         self.own_versions
@@ -80,7 +83,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
 
     /// Visits each version whose image is in `providerConfig`, and reports unmapped images (step
     /// 1).
-    pub fn versions(
+    pub(crate) fn versions(
         &self,
         errors: &mut WebhookErrors<'t>,
         mut compare: impl FnMut(&ChildVersion<'_, 't>, &mut WebhookErrors<'t>),
@@ -105,7 +108,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     /// Reports `providerConfig` entries that already exist in the parent (step 5) or are missing
     /// from the child's images (steps 6 and 7). Calls `compare` for each entry whose image the
     /// child lists, passing whether it also lists the version.
-    pub fn entries(
+    pub(crate) fn entries(
         &self,
         errors: &mut WebhookErrors<'t>,
         mut compare: impl FnMut(MappedVersion<'_, 't>, bool, &mut WebhookErrors<'t>),
@@ -139,7 +142,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     }
 
     /// Reports provider flavors that the child's version does not declare. Regions are ignored.
-    pub fn excess_flavors(
+    pub(crate) fn excess_flavors(
         &self,
         version_id: ImageVersionName<'t>,
         core: &[ListedFlavor<'t>],
@@ -159,7 +162,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     }
 
     /// Reports a child flavor that is missing from `providerConfig`.
-    pub fn missing_flavor(
+    pub(crate) fn missing_flavor(
         &self,
         version_id: ImageVersionName<'t>,
         flavor: &ListedFlavor<'t>,
@@ -173,7 +176,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     }
 
     /// Reports a `providerConfig` architecture that the child's version does not support.
-    pub fn excess_architecture(
+    pub(crate) fn excess_architecture(
         &self,
         version_id: ImageVersionName<'t>,
         architecture: Spanned<&'t str>,
@@ -191,7 +194,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
 
 /// An empty `providerConfig`, for children that have none.
 #[must_use]
-pub fn no_config<'t>(at: Span) -> ProviderImages<'t> {
+pub(crate) fn no_config<'t>(at: Span) -> ProviderImages<'t> {
     ProviderImages {
         at,
         images: Spanned::new(Vec::new(), at),
@@ -199,7 +202,3 @@ pub fn no_config<'t>(at: Span) -> ProviderImages<'t> {
         machine_types: Vec::new(),
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::NamespacedProfileConfig as Child;

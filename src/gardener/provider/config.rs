@@ -131,7 +131,7 @@ pub struct RegionMapping<'t> {
 
 impl<'t> ProviderImages<'t> {
     #[must_use]
-    pub fn read(config: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
+    pub(crate) fn read(config: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let machine_type = |node: Cursor<'t>| MachineType {
             name: node.field("name").string(),
             accelerated_networking: node.field("acceleratedNetworking").boolean(),
@@ -163,7 +163,7 @@ impl<'t> ProviderImages<'t> {
 impl<'t> ProviderImage<'t> {
     /// Parses an element of `machineImages`.
     #[must_use]
-    pub fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
+    pub(crate) fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let versions =
             node.field("versions").optional_list(|node| ProviderVersion::read(node, fields));
         let lists_versions = versions.is_some();
@@ -208,19 +208,19 @@ impl<'t> ProviderVersion<'t> {
 
     /// Whether the entry has version-level regions and no flavors.
     #[must_use]
-    pub fn is_legacy_format(&self) -> bool {
+    pub(crate) fn is_legacy_format(&self) -> bool {
         self.flavors.is_empty() && !self.regions.is_empty()
     }
 
     /// Returns the legacy architecture, or the default if it is unset.
     #[must_use]
-    pub fn architecture(&self) -> &'t str {
+    pub(crate) fn architecture(&self) -> &'t str {
         self.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
     }
 
     /// Whether any image reference is non-empty.
     #[must_use]
-    pub fn has_reference(&self) -> bool {
+    pub(crate) fn has_reference(&self) -> bool {
         has_non_empty_reference(&self.references)
     }
 
@@ -241,14 +241,16 @@ impl<'t> ProviderVersion<'t> {
     }
 
     /// Returns the legacy region list, followed by each flavor's list with the flavor index.
-    pub fn region_lists(&self) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
+    pub(crate) fn region_lists(
+        &self,
+    ) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
         let flavors = self.flavors.iter().enumerate();
         let flavor_lists = flavors.map(|(index, flavor)| (Some(index), flavor.regions.as_slice()));
         std::iter::once((None, self.regions.as_slice())).chain(flavor_lists)
     }
 
     /// All region mappings, in both formats.
-    pub fn mappings(&self) -> impl Iterator<Item = &RegionMapping<'t>> {
+    pub(crate) fn mappings(&self) -> impl Iterator<Item = &RegionMapping<'t>> {
         self.region_lists().flat_map(|(_, list)| list)
     }
 }
@@ -256,7 +258,7 @@ impl<'t> ProviderVersion<'t> {
 impl ProviderFlavor<'_> {
     /// Whether any image reference is non-empty.
     #[must_use]
-    pub fn has_reference(&self) -> bool {
+    pub(crate) fn has_reference(&self) -> bool {
         has_non_empty_reference(&self.references)
     }
 }
@@ -264,7 +266,7 @@ impl ProviderFlavor<'_> {
 impl<'t> RegionMapping<'t> {
     /// Returns the legacy architecture.
     #[must_use]
-    pub fn architecture(&self) -> &'t str {
+    pub(crate) fn architecture(&self) -> &'t str {
         self.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
     }
 }
@@ -298,10 +300,3 @@ fn read_regions<'t>(
         },
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ImageReference as Reference, ProviderFieldNames as Fields, ProviderFlavor as Flavor,
-    ProviderImage as Image, ProviderImages as Config, ProviderVersion as Version,
-};

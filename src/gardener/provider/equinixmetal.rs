@@ -10,8 +10,6 @@ use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
 use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::node_rules::NodeRules;
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -31,18 +29,10 @@ pub(crate) static PROVIDER: Provider = Provider {
         let entry = entries.first()?;
         Some(Ok(lookup::legacy_format(entry, Vec::new(), None)))
     })),
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |field| {
         if field == "ipxeScriptUrl" { ReferenceSyntax::Url } else { ReferenceSyntax::Opaque }
     },
-    naming: None,
-    lists: &[],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

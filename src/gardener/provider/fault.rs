@@ -55,14 +55,14 @@ impl<'t> TruncatedNames<'t> {
 
     /// Keeps the first few of `count` names without consuming the rest.
     #[must_use]
-    pub fn new(names: impl Iterator<Item = &'t str>, count: usize) -> Self {
+    pub(crate) fn new(names: impl Iterator<Item = &'t str>, count: usize) -> Self {
         // "and 1 more" is not shorter than the name.
         let shown = if count <= Self::MOST + 1 { count } else { Self::MOST };
         Self { first: names.take(shown).collect(), more: count - shown }
     }
 
     #[must_use]
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.first.len() + self.more
     }
 }
@@ -376,7 +376,7 @@ impl<'t> WebhookErrors<'t> {
         Self { release, ..Self::default() }
     }
 
-    pub fn add(&mut self, path: &Path<'_>, span: Span, what: WebhookErrorKind<'t>) {
+    pub(crate) fn add(&mut self, path: &Path<'_>, span: Span, what: WebhookErrorKind<'t>) {
         let field = FieldPath::from(path);
         if self.printed.insert((field.clone(), format!("{what:?}"))) {
             self.found.push(WebhookError { field, span, what });
@@ -466,20 +466,13 @@ impl<'t> WebhookErrors<'t> {
 
     /// Whether no errors have been recorded.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.found.is_empty()
     }
 
     /// Returns the errors in the order they were recorded.
     #[must_use]
-    pub fn into_found(self) -> Vec<WebhookError<'t>> {
+    pub(crate) fn into_found(self) -> Vec<WebhookError<'t>> {
         self.found
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ImageVersionName as Of, MissingProviderField as Missing, TruncatedNames as Names,
-    ValueFormat as Form, WebhookError as Fault, WebhookErrorKind as What, WebhookErrors as Faults,
-};

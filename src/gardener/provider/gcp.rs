@@ -23,7 +23,6 @@ use crate::gardener::provider::node_rules::{
     reduce_data_volumes,
 };
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{IMAGES, Provider, derive, schema, worker_status};
 
@@ -46,14 +45,8 @@ pub(crate) static PROVIDER: Provider = Provider {
     finish_version: Some(default_architecture),
     derive: Some(derive_flavors),
     lookup: LOOKUP,
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |_| ReferenceSyntax::GcpImage,
     naming: Some(Scheme::Gcp),
-    lists: &[],
     network: Some(NetworkLayout {
         network: &["vpc.name"],
         is_named: true,
@@ -73,6 +66,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         ]),
         uses_fault_domains: false,
     },
+    ..Provider::BASE
 };
 
 pub(super) const FIELDS: ProviderFieldNames = ProviderFieldNames {

@@ -10,8 +10,6 @@ use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
 use crate::gardener::provider::mapping::ImageMapping;
-use crate::gardener::provider::node_rules::NodeRules;
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, SPEC};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -27,16 +25,8 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |_| ReferenceSyntax::Name,
-    naming: None,
-    lists: &[],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

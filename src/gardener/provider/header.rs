@@ -9,7 +9,7 @@ use crate::base::yaml::NodeValue;
 use crate::gardener::provider::{Provider, value_formats};
 
 /// The expected kind of a profile's `providerConfig`.
-pub const CONFIG_KIND: &str = "CloudProfileConfig";
+pub(crate) const CONFIG_KIND: &str = "CloudProfileConfig";
 
 const VERSION: &str = "v1alpha1";
 /// The API version of an extension's internal types.
@@ -19,7 +19,7 @@ const CORE: (&str, &str) = ("core.gardener.cloud", "v1beta1");
 
 /// A placeholder schema for kinds that share no fields with `CloudProfileConfig`. It also covers
 /// internal types, whose field names differ in case.
-pub static OTHER_KIND: Type = Type {
+pub(crate) static OTHER_KIND: Type = Type {
     name: "another kind",
     fields: &[
         Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
@@ -37,7 +37,7 @@ pub struct ConfigHeader<'t> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum HeaderField {
+pub(crate) enum HeaderField {
     /// The expected kind, either explicit or defaulted.
     Config,
     /// A different kind registered by the extension.
@@ -51,7 +51,7 @@ pub enum HeaderField {
 
 impl<'t> ConfigHeader<'t> {
     #[must_use]
-    pub fn read(config: Cursor<'t>) -> Self {
+    pub(crate) fn read(config: Cursor<'t>) -> Self {
         let api_version = read_string(config, "apiVersion");
         let kind = read_string(config, "kind");
         let readable = config.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
@@ -66,25 +66,25 @@ impl<'t> ConfigHeader<'t> {
     /// Whether `providerConfig` is an object, any header fields are strings, and `apiVersion` is
     /// well-formed.
     #[must_use]
-    pub fn is_readable(&self) -> bool {
+    pub(crate) fn is_readable(&self) -> bool {
         self.readable && self.group_version().is_some()
     }
 
     /// Whether both a version and a kind are specified.
     #[must_use]
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.has_version() && !self.kind.unwrap_or_default().is_empty()
     }
 
     /// Whether its `apiVersion` has a version.
     #[must_use]
-    pub fn has_version(&self) -> bool {
+    pub(crate) fn has_version(&self) -> bool {
         self.group_version().is_some_and(|(_, version)| !version.is_empty())
     }
 
     /// Resolves the header, applying the extension's defaults for omitted fields.
     #[must_use]
-    pub fn names(&self, provider: &Provider) -> HeaderField {
+    pub(crate) fn names(&self, provider: &Provider) -> HeaderField {
         if !self.readable {
             return HeaderField::Config;
         }
@@ -115,7 +115,7 @@ impl<'t> ConfigHeader<'t> {
 
     /// Returns the schema that the header refers to.
     #[must_use]
-    pub fn named_type(&self, provider: &Provider) -> Option<&'static Type> {
+    pub(crate) fn named_type(&self, provider: &Provider) -> Option<&'static Type> {
         match self.names(provider) {
             HeaderField::Config => provider.config,
             HeaderField::Other(schema_type) => Some(schema_type),

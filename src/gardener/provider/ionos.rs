@@ -2,12 +2,9 @@
 //! validation (`docs/gardener/providers/others.md`).
 
 use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::setting_lists::{
     MACHINE_TYPE_OPTIONS, NAME, SettingList, UsedEntry,
 };
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -16,13 +13,6 @@ pub(crate) static PROVIDER: Provider = Provider {
     api_version: "ionos.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::ionos::CLOUD_PROFILE_CONFIG),
     checks: ProviderChecks { needs_config: false, ..ProviderChecks::WEBHOOK },
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
-    reference_syntax: |_| ReferenceSyntax::Opaque,
-    naming: None,
     lists: &[
         MACHINE_TYPE_OPTIONS,
         SettingList {
@@ -36,6 +26,5 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
             },
         },
     ],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };

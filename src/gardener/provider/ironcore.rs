@@ -10,7 +10,6 @@ use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::entries::{self, VersionEntries};
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrors};
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
@@ -18,11 +17,9 @@ use crate::gardener::provider::mapping::{
     self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
 };
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::setting_lists::{
     NAME, SettingList, UsedEntry, list_storage_classes,
 };
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -40,13 +37,6 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate_child: Some(validate_child),
     merge: VersionMergeStrategy::ByVersion,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
-    reference_syntax: |_| ReferenceSyntax::Opaque,
-    naming: None,
     lists: &[
         SettingList {
             paths: &["storageClasses.additional"],
@@ -57,8 +47,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         },
         REGION_CONFIGS,
     ],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

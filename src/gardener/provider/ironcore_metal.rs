@@ -5,12 +5,9 @@
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
 use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::ironcore;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::setting_lists::{NAME, SettingList};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, derive, gcp, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -29,13 +26,6 @@ pub(crate) static PROVIDER: Provider = Provider {
     merge: VersionMergeStrategy::ByVersion,
     derive: Some(derive_flavors),
     lookup: gcp::LOOKUP,
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
-    reference_syntax: |_| ReferenceSyntax::Opaque,
-    naming: None,
     lists: &[
         SettingList {
             paths: &["machineTypes"],
@@ -44,8 +34,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         },
         ironcore::REGION_CONFIGS,
     ],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 /// Returns the flavors of all entries, followed by one per legacy architecture. The validating

@@ -8,9 +8,7 @@ use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::legacy_only::KnownVersions;
 use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::setting_lists::{NAME, SettingList};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -25,22 +23,15 @@ pub(crate) static PROVIDER: Provider = Provider {
         ..ProviderChecks::WEBHOOK
     },
     validate,
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |field| {
         if field == "sourceURL" { ReferenceSyntax::Url } else { ReferenceSyntax::Opaque }
     },
-    naming: None,
     lists: &[SettingList {
         paths: &["machineTypes"],
         collections: &[("machineTypes", NAME)],
         find_used: |query| query.find_machine_types("machineTypes", "resource limits for"),
     }],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

@@ -14,7 +14,7 @@ use crate::gardener::provider::lookup::{Artifact, Catalog, LookupStrategy};
 
 /// A provider flavor or its legacy equivalent.
 #[derive(Clone, Debug)]
-pub struct FlavorListing<'t> {
+pub(crate) struct FlavorListing<'t> {
     /// The index in `capabilityFlavors`, or `None` for a legacy or missing entry.
     pub flavor: Option<usize>,
     /// The explicit or implied capabilities, or `None` if the image applies to all machine types.
@@ -31,29 +31,6 @@ type ListingKey<'t> = (Option<(usize, Span)>, Vec<(&'t str, Vec<&'t str>)>, usiz
 type RegionListing<'a, 't> = (ListingKey<'t>, Option<Cow<'a, Capabilities<'t>>>, Artifact<'t>);
 
 impl<'a, 't> Catalog<'a, 't> {
-    /// Lists an image version's rows for the given regions, or for a single region if images are
-    /// global. An architecture in `spec.machineImages` that has no mapping gets an empty row.
-    #[must_use]
-    pub fn listing(
-        &self,
-        image: &str,
-        version: &str,
-        architectures: &[&'t str],
-        regions: &[&str],
-    ) -> Vec<FlavorListing<'t>> {
-        let mut lines = self.list_references(image, version, architectures, regions);
-        // The result of a lookup without flavors has no capabilities.
-        if matches!(self.provider().lookup.way, LookupStrategy::Entries(_)) {
-            return lines;
-        }
-        for line in &mut lines {
-            for (_, artifact) in &mut line.artifacts {
-                artifact.capabilities = line.capabilities.clone().unwrap_or_default();
-            }
-        }
-        lines
-    }
-
     /// Like [`Self::listing`], but only the rows have capabilities.
     pub(crate) fn list_references(
         &self,
@@ -128,7 +105,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Whether a row applies to the given architecture.
     #[must_use]
-    pub fn is_for(&self, line: &FlavorListing<'t>, architecture: &str) -> bool {
+    pub(crate) fn is_for(&self, line: &FlavorListing<'t>, architecture: &str) -> bool {
         let Some(capabilities) = &line.capabilities else {
             return true;
         };
@@ -141,7 +118,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Whether an image reference is the global fallback for regions without a mapping.
     #[must_use]
-    pub fn is_fallback(&self, artifact: &Artifact<'_>) -> bool {
+    pub(crate) fn is_fallback(&self, artifact: &Artifact<'_>) -> bool {
         self.provider()
             .fields
             .in_region
@@ -204,7 +181,3 @@ fn without_spans<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, Vec<&'t s
         })
         .collect()
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::FlavorListing as Listing;

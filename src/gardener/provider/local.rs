@@ -12,12 +12,10 @@ use crate::gardener::provider::config::{
     ImageReference, ProviderFieldNames, ProviderFlavor, ProviderImages, ProviderVersion,
 };
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
 use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{IMAGES, Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -41,16 +39,8 @@ pub(crate) static PROVIDER: Provider = Provider {
         direct: Some(|entry, _| Some(lookup::legacy_format(entry, Vec::new(), None))),
         ..ArtifactLookup::plain(LookupStrategy::Flavors)
     },
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
-    reference_syntax: |_| ReferenceSyntax::Opaque,
-    naming: None,
-    lists: &[],
-    network: None,
     nodes: NodeRules { in_place: InPlaceSupport::Supported, ..NodeRules::UNKNOWN },
+    ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

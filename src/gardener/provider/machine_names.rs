@@ -66,7 +66,7 @@ impl<'t> MachineName<'t> {
     }
 
     fn parse_by_scheme(provider: &str, name: &'t str) -> Option<Self> {
-        let scheme = super::find_spec(provider)?.naming?;
+        let scheme = super::find(provider)?.naming?;
         let end = match scheme {
             Scheme::Alicloud | Scheme::Aws => name.rfind('.')?,
             Scheme::Azure if name.starts_with("Standard_") => name.find(is_digit)?,

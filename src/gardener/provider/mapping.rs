@@ -64,7 +64,7 @@ pub struct ImageMapping<'a, 't> {
 
 impl<'a, 't> ImageMapping<'a, 't> {
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         core: &'a CloudProfile<'t>,
         vocabulary: &'a Vocabulary<'t>,
         config: &'a ProviderImages<'t>,
@@ -102,13 +102,13 @@ impl<'a, 't> ImageMapping<'a, 't> {
 
     /// Whether the profile defines capabilities.
     #[must_use]
-    pub fn has_vocabulary(&self) -> bool {
+    pub(crate) fn has_vocabulary(&self) -> bool {
         !self.vocabulary.is_empty()
     }
 
     /// Returns the last provider image with the given name.
     #[must_use]
-    pub fn image(&self, name: &str) -> Option<MappedImage<'_, 't>> {
+    pub(crate) fn image(&self, name: &str) -> Option<MappedImage<'_, 't>> {
         let index = *self.images.get(name)?;
         Some(MappedImage {
             image: self.config.images.get(index)?,
@@ -118,14 +118,14 @@ impl<'a, 't> ImageMapping<'a, 't> {
 
     /// Returns an empty placeholder for an image that is missing from `providerConfig`.
     #[must_use]
-    pub fn no_image(&self) -> MappedImage<'_, 't> {
+    pub(crate) fn no_image(&self) -> MappedImage<'_, 't> {
         MappedImage { image: &self.empty_image, versions: &self.no_versions }
     }
 
     /// Returns a profile version's flavors, or a single unrestricted flavor if it lists none
     /// (`docs/gardener/providers/README.md#image-mappings`).
     #[must_use]
-    pub fn core_flavors(&self, version: &MachineImageVersion<'t>) -> Vec<ListedFlavor<'t>> {
+    pub(crate) fn core_flavors(&self, version: &MachineImageVersion<'t>) -> Vec<ListedFlavor<'t>> {
         let flavor = |capabilities: Capabilities<'t>, span| ListedFlavor {
             row: self.layout.row(&capabilities),
             capabilities,
@@ -143,13 +143,13 @@ impl<'a, 't> ImageMapping<'a, 't> {
 
     /// The row of a provider flavor.
     #[must_use]
-    pub fn row(&self, flavor: &ProviderFlavor<'t>) -> CapabilityRow<'t> {
+    pub(crate) fn row(&self, flavor: &ProviderFlavor<'t>) -> CapabilityRow<'t> {
         self.layout.row(&flavor.capabilities)
     }
 
     /// The architectures of a capability map after defaulting, as listed.
     #[must_use]
-    pub fn architectures(&self, capabilities: &Capabilities<'t>) -> Vec<&'t str> {
+    pub(crate) fn architectures(&self, capabilities: &Capabilities<'t>) -> Vec<&'t str> {
         let values = self.vocabulary.defaulted(capabilities, ARCHITECTURE).unwrap_or_default();
         values.iter().map(|value| value.value).collect()
     }
@@ -174,7 +174,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
 
 /// A flavor in `spec.machineImages`.
 #[derive(Debug)]
-pub struct ListedFlavor<'t> {
+pub(crate) struct ListedFlavor<'t> {
     /// The capabilities after defaulting.
     pub row: CapabilityRow<'t>,
     /// The capabilities as written in the profile.
@@ -184,14 +184,14 @@ pub struct ListedFlavor<'t> {
 
 /// A provider image and its entries by version.
 #[derive(Clone, Copy, Debug)]
-pub struct MappedImage<'a, 't> {
+pub(crate) struct MappedImage<'a, 't> {
     pub image: &'a ProviderImage<'t>,
     versions: &'a BTreeMap<&'t str, Vec<usize>>,
 }
 
 impl<'a, 't> MappedImage<'a, 't> {
     /// Returns a version's entries in source order.
-    pub fn entries(
+    pub(crate) fn entries(
         &self,
         version: &str,
     ) -> impl DoubleEndedIterator<Item = &'a ProviderVersion<'t>> + use<'a, 't> {
@@ -205,13 +205,13 @@ impl<'a, 't> MappedImage<'a, 't> {
 
     /// Returns a version's last entry, which wins if the provider expects only one.
     #[must_use]
-    pub fn last(&self, version: &str) -> Option<&'a ProviderVersion<'t>> {
+    pub(crate) fn last(&self, version: &str) -> Option<&'a ProviderVersion<'t>> {
         self.entries(version).next_back()
     }
 }
 
 /// Checks that image names and versions are set, and calls `validate` for each entry.
-pub fn validate_structure<'a, 't>(
+pub(crate) fn validate_structure<'a, 't>(
     config: &'a ProviderImages<'t>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
@@ -259,7 +259,7 @@ pub(super) fn require_reference(
 }
 
 /// Checks that `providerConfig` lists at least one image.
-pub fn require_images<'t>(
+pub(crate) fn require_images<'t>(
     config: &ProviderImages<'t>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
@@ -271,14 +271,14 @@ pub fn require_images<'t>(
 
 /// A version of a provider image.
 #[derive(Clone, Copy, Debug)]
-pub struct MappedVersion<'a, 't> {
+pub(crate) struct MappedVersion<'a, 't> {
     pub image: &'a ProviderImage<'t>,
     pub version: &'a ProviderVersion<'t>,
 }
 
 impl<'t> MappedVersion<'_, 't> {
     #[must_use]
-    pub fn of(&self) -> ImageVersionName<'t> {
+    pub(crate) fn of(&self) -> ImageVersionName<'t> {
         ImageVersionName { image: *self.image.name, version: *self.version.version }
     }
 
@@ -295,7 +295,7 @@ impl<'t> MappedVersion<'_, 't> {
 /// Validates a provider flavor against the capability definitions
 /// (`docs/gardener/providers/README.md#flavor-capabilities`). `path` points to its `capabilities`
 /// field.
-pub fn validate_flavor<'t>(
+pub(crate) fn validate_flavor<'t>(
     flavor: &ProviderFlavor<'t>,
     vocabulary: &Vocabulary<'t>,
     path: &Path<'_>,
@@ -329,7 +329,7 @@ pub fn validate_flavor<'t>(
 
 /// Checks that each region mapping has a name and an image reference, and satisfies the
 /// `architecture` rule.
-pub fn validate_regions<'t>(
+pub(crate) fn validate_regions<'t>(
     regions: &[RegionMapping<'t>],
     reference: &'static str,
     architecture: InRegion,
@@ -354,14 +354,14 @@ pub fn validate_regions<'t>(
 
 /// The rule for the architecture of a region mapping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum InRegion {
+pub(crate) enum InRegion {
     /// The architecture must be supported or unset.
     Known,
     Forbidden,
 }
 
 /// Checks that Gardener supports an architecture.
-pub fn validate_architecture<'t>(
+pub(crate) fn validate_architecture<'t>(
     architecture: Spanned<&'t str>,
     path: &Path<'_>,
     errors: &mut WebhookErrors<'t>,
@@ -374,7 +374,7 @@ pub fn validate_architecture<'t>(
 
 /// Reports profile images that are missing from `providerConfig`, and calls `compare` for each
 /// version of the remaining images. `path` is the list path used in errors.
-pub fn compare_images<'t>(
+pub(crate) fn compare_images<'t>(
     mapping: &ImageMapping<'_, 't>,
     path: &Path<'_>,
     empty_images: EmptyImages,
@@ -401,7 +401,7 @@ pub fn compare_images<'t>(
 
 /// How images without versions are handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EmptyImages {
+pub(crate) enum EmptyImages {
     /// They need no provider image.
     Skipped,
     Compared,
@@ -409,7 +409,7 @@ pub enum EmptyImages {
 
 /// A profile version whose image exists in `providerConfig`.
 #[derive(Debug)]
-pub struct CoreVersion<'a, 't> {
+pub(crate) struct CoreVersion<'a, 't> {
     pub image: &'a MachineImage<'t>,
     pub version: &'a MachineImageVersion<'t>,
     pub mapped: MappedImage<'a, 't>,
@@ -417,7 +417,7 @@ pub struct CoreVersion<'a, 't> {
 
 impl<'a, 't> CoreVersion<'a, 't> {
     #[must_use]
-    pub fn of(&self) -> ImageVersionName<'t> {
+    pub(crate) fn of(&self) -> ImageVersionName<'t> {
         ImageVersionName { image: *self.image.name, version: *self.version.version() }
     }
 
@@ -427,7 +427,7 @@ impl<'a, 't> CoreVersion<'a, 't> {
     }
 
     /// Reports the version as missing from `providerConfig`.
-    pub fn unmapped(&self, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
+    pub(crate) fn unmapped(&self, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
         let kind = WebhookErrorKind::UnmappedVersion(self.of());
         errors.add(path, self.version.version().span, kind);
     }
@@ -445,7 +445,7 @@ impl<'a, 't> CoreVersion<'a, 't> {
     }
 
     /// Checks that each flavor has an equal provider flavor.
-    pub fn flavors(
+    pub(crate) fn flavors(
         &self,
         mapping: &ImageMapping<'_, 't>,
         provider: &[ProviderFlavor<'t>],
@@ -466,7 +466,7 @@ impl<'a, 't> CoreVersion<'a, 't> {
 
     /// Checks that each flavor's architectures are mapped. `first_only` models webhooks that check
     /// only the first architecture.
-    pub fn flavor_architectures(
+    pub(crate) fn flavor_architectures(
         &self,
         mapping: &ImageMapping<'_, 't>,
         is_mapped: impl Fn(&str) -> bool,
@@ -487,12 +487,3 @@ impl<'a, 't> CoreVersion<'a, 't> {
         }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ImageMapping as Mapping, MappedImage as Mapped, MappedVersion as Entry,
-    compare_images as compare, require_images as some_images,
-    validate_architecture as known_architecture, validate_flavor as flavor,
-    validate_regions as regions, validate_structure as structure,
-};

@@ -33,7 +33,7 @@ pub enum VersionMergeStrategy {
 /// Merges the child's images into the parent's and adds its new machine types. Within one manifest,
 /// the last duplicate image or machine type wins. The parent's spans are marked as external.
 #[must_use]
-pub fn merge_images<'t>(
+pub(crate) fn merge_images<'t>(
     merge: VersionMergeStrategy,
     parent: &ProviderImages<'t>,
     child: &ProviderImages<'t>,
@@ -73,7 +73,7 @@ pub fn merge_images<'t>(
 
 /// A version entry that the merge discards.
 #[derive(Clone, Copy, Debug)]
-pub struct LostEntry<'c, 't> {
+pub(crate) struct LostEntry<'c, 't> {
     /// The (image, entry) indices in the source manifest.
     pub position: (usize, usize),
     pub image: &'c ProviderImage<'t>,
@@ -85,7 +85,7 @@ pub struct LostEntry<'c, 't> {
 /// Returns the entries of one input that have no equivalent in the merged config, excluding those
 /// that the other input overrides.
 #[must_use]
-pub fn lost_entries<'c, 't>(
+pub(crate) fn lost_entries<'c, 't>(
     provider: &Provider,
     merged: &'c ProviderImages<'t>,
     section: &'c ProviderConfigSection<'t>,
@@ -179,9 +179,3 @@ fn encode_object(
     let purpose = SerializationPurpose::Encode;
     Some(canonical::object_to_json(tree, node?, schema_type, purpose))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    LostEntry as Lost, VersionMergeStrategy as Merge, lost_entries as lost, merge_images as images,
-};

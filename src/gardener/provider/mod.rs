@@ -3,23 +3,23 @@
 //! modules contain shared logic. All functions are pure and return typed errors.
 
 pub(crate) mod added_entries;
-pub mod azure;
+pub(crate) mod azure;
 mod candidate;
-pub mod checks;
-pub mod child;
-pub mod config;
-pub mod fault;
-pub mod listing;
-pub mod lookup;
+pub(crate) mod checks;
+pub(crate) mod child;
+pub(crate) mod config;
+pub(crate) mod fault;
+pub(crate) mod listing;
+pub(crate) mod lookup;
 pub(crate) mod machine_names;
-pub mod mapping;
-pub mod merge;
+pub(crate) mod mapping;
+pub(crate) mod merge;
 pub(crate) mod node_rules;
-pub mod part;
-pub mod pattern;
+pub(crate) mod part;
+pub(crate) mod pattern;
 pub(crate) mod setting_lists;
-pub mod settings;
-pub mod shoots;
+pub(crate) mod settings;
+pub(crate) mod shoots;
 pub(crate) mod subnets;
 
 mod alicloud;
@@ -39,7 +39,6 @@ mod local;
 pub(crate) mod metal;
 pub(super) mod openstack;
 mod regional;
-mod spec;
 mod stackit;
 mod value_formats;
 mod vsphere;
@@ -49,6 +48,11 @@ use std::fmt;
 
 use serde_json::{Map, Value as Json};
 
+use self::lookup::syntax::ReferenceSyntax;
+use self::machine_names::Scheme;
+use self::node_rules::NodeRules;
+use self::setting_lists::SettingList;
+use self::subnets::NetworkLayout;
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::cursor::Cursor;
@@ -65,15 +69,15 @@ use mapping::ImageMapping;
 use merge::VersionMergeStrategy;
 use part::{ProviderConfigSection, Undecodable, Webhook};
 use settings::ProviderSettings;
-use spec::ProviderSpec;
 
 /// Post-processes the JSON of a version.
-pub type FinishVersion = fn(&ProviderVersion<'_>, &mut Map<String, Json>);
+pub(crate) type FinishVersion = fn(&ProviderVersion<'_>, &mut Map<String, Json>);
 /// Post-processes the JSON of a merged `providerConfig`, given the merged and the child's config.
-pub type FinishMerge = fn(&mut Map<String, Json>, &ProviderImages<'_>, &ProviderConfigSection<'_>);
+pub(crate) type FinishMerge =
+    fn(&mut Map<String, Json>, &ProviderImages<'_>, &ProviderConfigSection<'_>);
 
 /// Determines whether a machine type gets accelerated networking with a resolved image.
-pub type Accelerates =
+pub(crate) type Accelerates =
     for<'t> fn(&CloudProfile<'t>, &ProviderImages<'t>, &MachineType<'t>, &Artifact<'t>) -> bool;
 
 /// Describes how a provider extension's webhooks and controllers handle profiles.
@@ -118,6 +122,15 @@ pub struct Provider {
     pub settings: ProviderSettings,
     /// How the controllers look up images.
     pub lookup: ArtifactLookup,
+    /// Returns the syntax of an image reference, given the name of its field.
+    pub(crate) reference_syntax: fn(&str) -> ReferenceSyntax,
+    /// How the names of machine types state their hardware, if the cloud documents that.
+    pub(crate) naming: Option<Scheme>,
+    /// The lists in a profile's `providerConfig` besides its images. Edits to others are shown for review.
+    pub(crate) lists: &'static [SettingList],
+    /// Where an `InfrastructureConfig` has its subnets, if cpcap compares them.
+    pub(crate) network: Option<NetworkLayout>,
+    pub(crate) nodes: NodeRules,
 }
 
 impl fmt::Debug for Provider {
@@ -150,6 +163,11 @@ impl Provider {
         accelerates: None,
         settings: ProviderSettings::NONE,
         lookup: ArtifactLookup::plain(LookupStrategy::Elsewhere),
+        reference_syntax: |_| ReferenceSyntax::Opaque,
+        naming: None,
+        lists: &[],
+        network: None,
+        nodes: NodeRules::UNKNOWN,
     };
 
     /// Applies the mutating webhook. Legacy profiles are unchanged.
@@ -199,7 +217,7 @@ impl Provider {
 
     /// Returns the validation errors, ignoring any decoding failure.
     #[must_use]
-    pub fn faults<'t>(
+    pub(crate) fn faults<'t>(
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
@@ -245,7 +263,7 @@ impl Provider {
 
     /// Returns the update validation errors, ignoring any decoding failure.
     #[must_use]
-    pub fn update_faults<'t>(
+    pub(crate) fn update_faults<'t>(
         &self,
         old: Option<&ProviderConfigSection<'t>>,
         section: Option<&ProviderConfigSection<'t>>,
@@ -304,7 +322,7 @@ impl Provider {
 
     /// Returns the validation errors, ignoring any decoding failure.
     #[must_use]
-    pub fn child_faults<'t>(
+    pub(crate) fn child_faults<'t>(
         &self,
         core: &CloudProfile<'t>,
         parent: &CloudProfile<'t>,
@@ -331,7 +349,7 @@ impl Provider {
     /// Returns the errors that the webhook would report for a CloudProfile but misses in a
     /// NamespacedCloudProfile.
     #[must_use]
-    pub fn unchecked_in_child<'t>(
+    pub(crate) fn unchecked_in_child<'t>(
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
@@ -348,7 +366,7 @@ impl Provider {
 
     /// Whether the extension handles NamespacedCloudProfiles.
     #[must_use]
-    pub fn sees_children(&self) -> bool {
+    pub(crate) fn sees_children(&self) -> bool {
         self.merge != VersionMergeStrategy::Never
     }
 
@@ -376,41 +394,28 @@ fn require_decodable(
     section.and_then(|section| section.undecodable(webhook)).map_or(Ok(()), Err)
 }
 
-/// Lists the providers by their modules.
-macro_rules! providers {
-    ($($module:ident),* $(,)?) => {
-        pub static ALL: &[&Provider] = &[$(&$module::PROVIDER),*];
-
-        static SPECS: &[&ProviderSpec] = &[$(&$module::PROVIDER_SPEC),*];
-    };
-}
-
-providers![
-    alicloud,
-    aws,
-    azure,
-    equinixmetal,
-    gcp,
-    hcloud,
-    ionos,
-    ironcore,
-    ironcore_metal,
-    kubevirt,
-    local,
-    metal,
-    openstack,
-    stackit,
-    vsphere,
+pub static ALL: &[&Provider] = &[
+    &alicloud::PROVIDER,
+    &aws::PROVIDER,
+    &azure::PROVIDER,
+    &equinixmetal::PROVIDER,
+    &gcp::PROVIDER,
+    &hcloud::PROVIDER,
+    &ionos::PROVIDER,
+    &ironcore::PROVIDER,
+    &ironcore_metal::PROVIDER,
+    &kubevirt::PROVIDER,
+    &local::PROVIDER,
+    &metal::PROVIDER,
+    &openstack::PROVIDER,
+    &stackit::PROVIDER,
+    &vsphere::PROVIDER,
 ];
 
 /// Looks up a provider by name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Provider> {
-    find_spec(name).map(|spec| spec.released)
-}
-
-pub(crate) fn find_spec(name: &str) -> Option<&'static ProviderSpec> {
-    SPECS.iter().find(|spec| spec.released.name == name).copied()
+    ALL.iter().copied().find(|provider| provider.name == name)
 }
 
 static SPEC: Path<'static> = Path::new("spec");
@@ -423,7 +428,3 @@ static CORE_IMAGES: Path<'static> = SPEC.field("machineImages");
 pub(crate) fn is_built_in(capability: &str) -> bool {
     capability == ARCHITECTURE || capability == azure::NETWORKING
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::FinishMerge as Finish;

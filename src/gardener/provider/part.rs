@@ -14,7 +14,7 @@ use crate::gardener::field_support::DecodedSection;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::config::ProviderImages;
-pub use crate::gardener::provider::header::{CONFIG_KIND, OTHER_KIND};
+pub(crate) use crate::gardener::provider::header::{CONFIG_KIND, OTHER_KIND};
 use crate::gardener::provider::header::{ConfigHeader, HeaderField};
 
 /// A `providerConfig` with its position in the object.
@@ -74,7 +74,12 @@ impl<'t> ProviderConfigSection<'t> {
         let schema_type = header.named_type(provider);
         let spec_path = Path::new("spec");
         let mut problems = schema_type.map_or_else(Vec::new, |schema_type| {
-            shape::check_at(cursor.tree(), node, schema_type, &spec_path.field("providerConfig"))
+            shape::ShapeOptions::default().check(
+                cursor.tree(),
+                node,
+                schema_type,
+                &spec_path.field("providerConfig"),
+            )
         });
         if provider.checks.decoding == Decoding::Lenient {
             problems.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
@@ -140,14 +145,14 @@ impl<'t> ProviderConfigSection<'t> {
 
     /// Whether the header specifies a type other than this provider's `CloudProfileConfig`.
     #[must_use]
-    pub fn is_foreign(&self) -> bool {
+    pub(crate) fn is_foreign(&self) -> bool {
         self.provider.checks.decoding != Decoding::Nobody
             && !matches!(self.header.names(self.provider), HeaderField::Config)
     }
 
     /// Returns the schema used for decoding.
     #[must_use]
-    pub fn named_type(&self) -> Option<&'static Type> {
+    pub(crate) fn named_type(&self) -> Option<&'static Type> {
         self.header.named_type(self.provider)
     }
 
@@ -161,11 +166,7 @@ impl<'t> ProviderConfigSection<'t> {
 
     /// Returns the span of the `providerConfig` key.
     #[must_use]
-    pub fn span(&self) -> Span {
+    pub(crate) fn span(&self) -> Span {
         self.cursor.at()
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ProviderConfigSection as Part;

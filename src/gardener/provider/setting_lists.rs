@@ -52,7 +52,7 @@ pub(super) const MACHINE_TYPE_OPTIONS: SettingList = SettingList {
 };
 
 pub(crate) fn list_settings(provider: &str) -> impl Iterator<Item = &'static SettingList> {
-    super::find_spec(provider).into_iter().flat_map(|spec| spec.lists)
+    super::find(provider).into_iter().flat_map(|provider| provider.lists)
 }
 
 impl UsedEntry {

@@ -27,9 +27,5 @@ pub struct OfRegions {
 
 impl ProviderSettings {
     /// The value for providers without such settings.
-    pub const NONE: Self = Self { of_regions: &[], patterns: None, in_text: |_| Vec::new() };
+    pub(crate) const NONE: Self = Self { of_regions: &[], patterns: None, in_text: |_| Vec::new() };
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ProviderSettings as Settings;

@@ -9,7 +9,8 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::Span;
 
 /// Validates a Shoot that has workers.
-pub type ShootWebhook = for<'t> fn(&ShootWebhookRequest<'_, 't>, &mut ShootWebhookErrors<'t>);
+pub(crate) type ShootWebhook =
+    for<'t> fn(&ShootWebhookRequest<'_, 't>, &mut ShootWebhookErrors<'t>);
 
 /// The input to a provider's Shoot webhook.
 #[derive(Clone, Copy, Debug)]
@@ -39,7 +40,7 @@ pub(super) static PROVIDER: Path<'static> = Path::new("spec").field("provider");
 
 /// A Shoot validation error from a provider webhook.
 #[derive(Clone, Debug)]
-pub struct ShootWebhookError<'t> {
+pub(crate) struct ShootWebhookError<'t> {
     /// The path in the Shoot.
     pub field: FieldPath,
     /// The span in the Shoot manifest.
@@ -101,14 +102,7 @@ impl<'t> ShootWebhookErrors<'t> {
     }
 
     #[must_use]
-    pub fn into_found(self) -> Vec<ShootWebhookError<'t>> {
+    pub(crate) fn into_found(self) -> Vec<ShootWebhookError<'t>> {
         self.found
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ShootWebhook as Judge, ShootWebhookError as Fault, ShootWebhookErrorKind as What,
-    ShootWebhookErrors as Faults, ShootWebhookRequest as Request,
-};

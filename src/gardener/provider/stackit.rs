@@ -10,9 +10,7 @@ use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::lookup::ArtifactLookup;
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{Provider, openstack, schema};
 
@@ -45,13 +43,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     lookup: ArtifactLookup::by_flavor(|entry, region, candidates| {
         openstack::add_candidates(entry, canonical_region(region), candidates);
     }),
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: openstack::find_reference_syntax,
-    naming: None,
     lists: &[
         openstack::lists::FLOATING_POOLS,
         openstack::lists::SERVER_GROUP_POLICIES,
@@ -64,7 +56,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         workers: &["workers", "worker"],
         ..NetworkLayout::VPC
     }),
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

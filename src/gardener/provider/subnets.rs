@@ -43,7 +43,7 @@ impl NetworkLayout {
     };
 
     pub(crate) fn find(provider: &str) -> Option<&'static Self> {
-        super::find_spec(provider)?.network.as_ref()
+        super::find(provider)?.network.as_ref()
     }
 
     /// Lists the subnets that the extension creates.

@@ -20,11 +20,9 @@ use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
 use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::setting_lists::{
     MACHINE_TYPE_OPTIONS, NAME, SettingList, SettingQuery, UsedEntry, find_item,
 };
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::value_formats::is_name_prefix;
 use crate::gardener::provider::{Provider, schema};
 
@@ -45,13 +43,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: |_| ReferenceSyntax::Name,
-    naming: None,
     lists: &[
         MACHINE_TYPE_OPTIONS,
         SettingList {
@@ -60,8 +52,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
             find_used: find_zones,
         },
     ],
-    network: None,
-    nodes: NodeRules::UNKNOWN,
+    ..Provider::BASE
 };
 
 const FIELDS: ProviderFieldNames = ProviderFieldNames {

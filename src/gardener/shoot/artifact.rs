@@ -15,7 +15,7 @@ use crate::gardener::shoot::webhook;
 
 /// Caches the image lookups of a profile, because many Shoots use the same combinations.
 #[derive(Debug)]
-pub struct ImageLookupCache<'o, 'a> {
+pub(crate) struct ImageLookupCache<'o, 'a> {
     catalog: Catalog<'o, 'a>,
     /// Keyed by image, version, region, machine type and architecture.
     failures: Memo<Vec<u8>, Option<NoArtifact>>,
@@ -23,7 +23,7 @@ pub struct ImageLookupCache<'o, 'a> {
 
 impl<'o, 'a> ImageLookupCache<'o, 'a> {
     #[must_use]
-    pub fn new(catalog: Catalog<'o, 'a>) -> Self {
+    pub(crate) fn new(catalog: Catalog<'o, 'a>) -> Self {
         Self { catalog, failures: Memo::new() }
     }
 
@@ -52,7 +52,7 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
 /// Reports pools without an image reference. Skips pools that admission rejects, and the whole
 /// Shoot if its profile, region or provider type is wrong.
 #[must_use]
-pub fn check_image_references<'a>(
+pub(crate) fn check_image_references<'a>(
     admitted: &AdmittedShoot<'a>,
     images: &ImageLookupCache<'_, 'a>,
 ) -> Vec<ShootError<'a>> {

@@ -110,7 +110,7 @@ impl<'a> ProfileCatalog<'a> {
     }
 
     #[must_use]
-    pub fn profile(&self) -> &'a CloudProfile<'a> {
+    pub(crate) fn profile(&self) -> &'a CloudProfile<'a> {
         self.matcher.profile()
     }
 
@@ -129,12 +129,12 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Returns the index of a machine type.
     #[must_use]
-    pub fn machine(&self, name: &str) -> Option<usize> {
+    pub(crate) fn machine(&self, name: &str) -> Option<usize> {
         self.machines.get(name).copied()
     }
 
     #[must_use]
-    pub fn machine_at(&self, index: usize) -> &'a IndexedMachineType<'a, 'a> {
+    pub(crate) fn machine_at(&self, index: usize) -> &'a IndexedMachineType<'a, 'a> {
         &self.matcher.machines()[index]
     }
 
@@ -145,7 +145,7 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Returns the index of an image.
     #[must_use]
-    pub fn image(&self, name: &str) -> Option<usize> {
+    pub(crate) fn image(&self, name: &str) -> Option<usize> {
         self.images.get(name).copied()
     }
 
@@ -160,41 +160,41 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Returns the matcher's index of an image version, by exact string match.
     #[must_use]
-    pub fn version(&self, image: &str, version: &str) -> Option<usize> {
+    pub(crate) fn version(&self, image: &str, version: &str) -> Option<usize> {
         self.versions.get(&(image, version)).copied()
     }
 
     #[must_use]
-    pub fn version_at(&self, index: usize) -> &'a IndexedImageVersion<'a, 'a> {
+    pub(crate) fn version_at(&self, index: usize) -> &'a IndexedImageVersion<'a, 'a> {
         &self.matcher.versions()[index]
     }
 
     /// Returns the matcher's indexes of all versions of an image.
-    pub fn versions_of(&self, image: &str) -> impl Iterator<Item = usize> {
+    pub(crate) fn versions_of(&self, image: &str) -> impl Iterator<Item = usize> {
         self.image(image).map_or(0..0, |image| self.matcher.range_of(image))
     }
 
     /// Looks up a volume type.
     #[must_use]
-    pub fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
+    pub(crate) fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
         self.volume_types.get(name).map(|index| &self.profile().volume_types[*index])
     }
 
     /// Looks up a region.
     #[must_use]
-    pub fn region(&self, name: &str) -> Option<&'a Region<'a>> {
+    pub(crate) fn region(&self, name: &str) -> Option<&'a Region<'a>> {
         self.regions.get(name).map(|index| &self.profile().regions[*index])
     }
 
     /// Looks up a Kubernetes version by exact string match.
     #[must_use]
-    pub fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
+    pub(crate) fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
         self.kubernetes.get(version).map(|index| &self.profile().kubernetes_versions[*index])
     }
 
     /// The active Kubernetes versions, in the order of the profile.
     #[must_use]
-    pub fn active_kubernetes(&self) -> &[&'a ExpirableVersion<'a>] {
+    pub(crate) fn active_kubernetes(&self) -> &[&'a ExpirableVersion<'a>] {
         &self.active
     }
 
@@ -205,13 +205,13 @@ impl<'a> ProfileCatalog<'a> {
 
     /// The kubelet constraint of an image version. `Some(None)` if it does not parse.
     #[must_use]
-    pub fn constraint(&self, version: usize) -> Option<Option<&Constraint>> {
+    pub(crate) fn constraint(&self, version: usize) -> Option<Option<&Constraint>> {
         self.constraints.get(&version).map(Option::as_ref)
     }
 
     /// The versions of an image that a defaulted pool could use now, newest first.
     #[must_use]
-    pub fn compatible_versions(
+    pub(crate) fn compatible_versions(
         &self,
         shoot: &Shoot<'_>,
         worker: &Worker<'_>,
@@ -257,7 +257,7 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Those of `zones` in which a machine type is unavailable, with their locations in the
     /// profile.
-    pub fn zones_without_machine_type<'z>(
+    pub(crate) fn zones_without_machine_type<'z>(
         &self,
         region: Option<&'a Region<'a>>,
         zones: impl Iterator<Item = &'z str>,
@@ -272,7 +272,7 @@ impl<'a> ProfileCatalog<'a> {
     }
 
     /// Those of `zones` in which a volume type is unavailable, with their locations in the profile.
-    pub fn zones_without_volume_type<'z>(
+    pub(crate) fn zones_without_volume_type<'z>(
         &self,
         region: Option<&'a Region<'a>>,
         zones: impl Iterator<Item = &'z str>,

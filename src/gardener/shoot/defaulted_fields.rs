@@ -53,7 +53,7 @@ pub enum DefaultSource {
 
 /// Lists the differences between a Shoot as `written` and as `stored`.
 #[must_use]
-pub fn list_defaulted_fields<'a>(
+pub(crate) fn list_defaulted_fields<'a>(
     written: &Shoot<'a>,
     stored: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,

@@ -8,7 +8,7 @@ use crate::base::model::shoot::{AutoUpdate, Shoot, UpdateStrategy, Worker, Worke
 pub(super) const CONTAINERD: &str = "containerd";
 
 /// Applies the API defaults. A defaulted value gets the span of its parent.
-pub fn apply_defaults(shoot: &mut Shoot<'_>) {
+pub(crate) fn apply_defaults(shoot: &mut Shoot<'_>) {
     let at = shoot.at;
     let has_workers = !shoot.workers.is_empty();
     let auto_update = shoot.auto_update.get_or_insert(AutoUpdate {

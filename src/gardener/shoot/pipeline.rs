@@ -52,7 +52,7 @@ impl<'a> AdmittedShoot<'a> {
 
     /// Whether the region is in the profile, which image lookups require.
     #[must_use]
-    pub fn knows_region(&self) -> bool {
+    pub(crate) fn knows_region(&self) -> bool {
         let is_unknown =
             |error: &ShootError<'_>| matches!(error.reason, ShootErrorReason::UnknownRegion(_));
         !self.shoot.region.is_empty() && !self.faults().any(is_unknown)
@@ -60,7 +60,7 @@ impl<'a> AdmittedShoot<'a> {
 
     /// Keeps only the errors that depend on readable parts of the profile. `is_read` tests a list
     /// of profile paths.
-    pub fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
+    pub(crate) fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
         self.statics.clear();
         for errors in [&mut self.mutation, &mut self.admission, &mut self.afterwards] {
             errors.retain(|error| error.reason.parts().is_some_and(&is_read));
@@ -70,7 +70,7 @@ impl<'a> AdmittedShoot<'a> {
         }
     }
 
-    pub fn faults(&self) -> impl Iterator<Item = &ShootError<'a>> {
+    pub(crate) fn faults(&self) -> impl Iterator<Item = &ShootError<'a>> {
         self.mutation.iter().chain(&self.statics).chain(&self.admission).chain(&self.afterwards)
     }
 }
@@ -240,7 +240,7 @@ fn follows_from(error: &ShootError<'_>, other: &ShootError<'_>) -> bool {
 
 /// Defaults a Shoot without validating it.
 #[must_use]
-pub fn default_shoot<'a>(
+pub(crate) fn default_shoot<'a>(
     written: &Shoot<'a>,
     profile: ProfileAvailability<'_, 'a>,
 ) -> StoredShoot<'a> {

@@ -12,11 +12,11 @@ const REGIONS: &str = "spec.regions";
 const VOLUMES: &str = "spec.volumeTypes";
 
 /// The sections that determine a pool's default image.
-pub const IMAGE_SECTIONS: &[&str] = &[IMAGES, MACHINES, CAPABILITIES];
+pub(crate) const IMAGE_SECTIONS: &[&str] = &[IMAGES, MACHINES, CAPABILITIES];
 
 /// Reverts the defaults that came from unreadable sections. `is_read` tests a list of profile
 /// paths.
-pub fn revert_unreliable_defaults<'a>(
+pub(crate) fn revert_unreliable_defaults<'a>(
     stored: &mut Shoot<'a>,
     written: &Shoot<'a>,
     is_read: impl Fn(&[&'static str]) -> bool,
@@ -44,7 +44,7 @@ impl ShootErrorReason<'_> {
     /// The profile sections that this error depends on. `None` if it needs no profile, or all of
     /// it.
     #[must_use]
-    pub fn parts(&self) -> Option<&'static [&'static str]> {
+    pub(crate) fn parts(&self) -> Option<&'static [&'static str]> {
         Some(match self {
             Self::NoKubernetesVersion { .. }
             | Self::KubernetesVersion { .. }

@@ -57,7 +57,7 @@ impl<'a> StoredShoot<'a> {
 
     /// Looks up a pool by name. The first duplicate wins, as in the API server.
     #[must_use]
-    pub fn worker(&self, name: &str) -> Option<&Worker<'a>> {
+    pub(crate) fn worker(&self, name: &str) -> Option<&Worker<'a>> {
         self.by_name.get(name).and_then(|index| self.shoot.workers.get(*index))
     }
 }

@@ -11,7 +11,7 @@ use crate::gardener::shoot::pipeline::AdmittedShoot;
 
 /// The profile as a provider webhook sees it.
 #[derive(Clone, Copy, Debug)]
-pub struct WebhookProfile<'o, 'a> {
+pub(crate) struct WebhookProfile<'o, 'a> {
     pub provider: &'static Provider,
     pub profile: &'o CloudProfile<'a>,
     /// Whether it is a NamespacedCloudProfile, merged into its parent.
@@ -20,22 +20,7 @@ pub struct WebhookProfile<'o, 'a> {
     pub part: Option<Cursor<'a>>,
 }
 
-/// Returns the webhook's errors. Skips pools that admission rejects, and the whole Shoot if its
-/// profile, region or provider type is wrong.
-#[must_use]
-pub fn check_provider_constraints<'a>(
-    admitted: &AdmittedShoot<'a>,
-    profile: WebhookProfile<'_, 'a>,
-) -> Vec<ShootError<'a>> {
-    match profile.provider.shoots {
-        Some(check) if !admitted.shoot.workers.is_empty() => {
-            run_profile_check(admitted, profile, check)
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// Runs one of the comparisons of [`check_provider_constraints`].
+/// Runs one of the webhook's comparisons of a Shoot with its profile.
 pub(super) fn run_profile_check<'a>(
     admitted: &AdmittedShoot<'a>,
     profile: WebhookProfile<'_, 'a>,

@@ -8,7 +8,7 @@ use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::unapplied::{
     describe_context_patches, describe_failed_build, describe_unapplied_patches, has_flux_patches,
 };
-use super::unlisted::separate_unlisted;
+use super::unlisted_input::separate_unlisted;
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::embedded::synchronized::add_synchronized_entries;
 use crate::analysis::landscape::InputFile;

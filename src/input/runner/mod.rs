@@ -12,6 +12,7 @@ mod sections;
 mod stored;
 mod unapplied;
 mod unlisted;
+mod unlisted_input;
 mod unread;
 
 use std::collections::HashSet;
@@ -176,7 +177,7 @@ pub(crate) struct LoadedInputs<'a> {
     /// Shared by all landscapes. `None` without machine catalogs.
     catalog_audit: Option<Arc<catalogs::CatalogAudit>>,
     /// The manifests below the paths that no landscape lists, if the command validates them.
-    unlisted: Option<Arc<Self>>,
+    unlisted: Option<Box<Self>>,
 }
 
 impl LoadedInputs<'_> {

@@ -3,13 +3,11 @@
 
 use std::collections::HashSet;
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use super::{LoadedInputs, Loader};
 use crate::base::coverage::Unlisted;
 use crate::host::Io;
 use crate::input::landscapes::UnlistedFile;
-use crate::input::reader::InputReader;
 
 impl<'a> Loader<'a> {
     /// Whether the command has to account for every file below its paths.
@@ -48,31 +46,6 @@ impl<'a> Loader<'a> {
         }
         let (primary, failures) = self.reader.read(&paths, &mut shared.sources, io);
         shared.failures.extend(failures);
-        shared.unlisted = Some(Arc::new(LoadedInputs { primary, ..shared.clone() }));
+        shared.unlisted = Some(Box::new(LoadedInputs { primary, ..shared.clone() }));
     }
-}
-
-/// Returns the unlisted manifests as an input of their own, so that a draft or a copy is no duplicate
-/// in any landscape. The landscapes supply their profiles.
-pub(super) fn separate_unlisted<'a>(
-    landscapes: &[LoadedInputs<'a>],
-    reader: &InputReader<'_>,
-) -> Option<LoadedInputs<'a>> {
-    let first = landscapes.first()?;
-    let mut unlisted = LoadedInputs::clone(first.unlisted.as_ref()?);
-    if reader.landscapes().len() > 1 {
-        unlisted.sources.add_files_of(&first.sources);
-        let mut seen = HashSet::new();
-        let files = landscapes.iter().flat_map(LoadedInputs::current_files);
-        unlisted.context = files.filter(|input| seen.insert(input.file)).collect();
-        return Some(unlisted);
-    }
-    let mut beside = LoadedInputs {
-        primary: unlisted.primary,
-        context: first.current_files(),
-        coverage: None,
-        ..first.clone()
-    };
-    beside.select_landscape(None);
-    Some(beside)
 }

@@ -21,7 +21,7 @@ impl LoadedConfig {
     ) -> CliResult<()> {
         let mut file = self.file.clone();
         let cwd = io.cwd.clone();
-        for path in self.remove_outside(&mut file.general.with, !with.is_empty(), &cwd)? {
+        for path in self.remove_outside(&mut file.with, !with.is_empty(), &cwd)? {
             let absolute = identify_path(&cwd, self.dir.join(&path.value));
             if !with.iter().any(|flag| identify_path(&cwd, flag) == absolute) {
                 io.complain(&format!(

@@ -15,7 +15,7 @@ pub(crate) fn chosen_release(
     config: Option<&LoadedConfig>,
 ) -> Option<GardenerRelease> {
     let flag = args.release.gardener_version;
-    flag.or_else(|| config?.file.gardener_release)
+    flag.or_else(|| Some(config?.file.gardener_release?.value))
 }
 
 /// Returns the release that the flags or the configuration file select.

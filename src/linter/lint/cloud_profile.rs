@@ -7,8 +7,8 @@ use super::{LintContext, drop_follow_up_errors, projects, provider};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::{Operation, Settings};
+use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::reported::Reported;
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::effective;
 use crate::gardener::matching::{Matcher, Projects};
@@ -25,7 +25,7 @@ pub(super) fn lint_cloud_profile<'a>(
     old: Option<StoredProfile<'_>>,
     unreadable: UnreadableParts<'_>,
     run: LintContext<'a>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let LintContext { settings, purpose, .. } = run;
     let mut profile = written.clone();
     if let Some(extension) = extension {
@@ -114,7 +114,7 @@ fn run_profile_rules(
     view: &ProfileView<'_>,
     rewriting: Option<&WebhookMutation>,
     purpose: Purpose,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let item = view.item;
     let mut findings = Vec::new();
     for rule in rules::all() {

@@ -14,10 +14,9 @@ use crate::analysis::uses::required_fields::is_fully_readable;
 use crate::analysis::uses::{ProfileUses, unchecked};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
-use crate::base::finding::Stage;
+use crate::base::finding::{Finding, Stage};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::release::Behavior;
-use crate::base::reported::Reported;
 use crate::linter::lint::{UnreadableUser, describe_uncertainty};
 use crate::linter::rules::change::made_unavailable;
 use crate::linter::rules::{self, ReferencesView, RuleCheck};
@@ -114,7 +113,7 @@ impl<'a> UpdateConflicts<'a> {
         &self,
         child: &'a DecodedObject<'a>,
         failed_step: Option<ChildAdmissionStep>,
-        out: &mut Vec<Reported>,
+        out: &mut Vec<Finding>,
     ) {
         let Some((_, users)) = self.unavailable.get(&child.object_id()) else { return };
         let mut errors = Vec::new();
@@ -125,7 +124,7 @@ impl<'a> UpdateConflicts<'a> {
         }
     }
 
-    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Reported>) {
+    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
         let [conflicts, pools] =
             [&self.in_use, &self.pinned_pools].map(|by_profile| by_profile.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {

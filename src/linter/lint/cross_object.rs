@@ -5,7 +5,7 @@ use crate::analysis::landscape::pairing::StoredObjects;
 use crate::analysis::messages;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::FileId;
 use crate::base::yaml::YamlDocument;
 use crate::linter::lint::UnreadableUser;
@@ -15,7 +15,7 @@ use crate::linter::rules::{self, RuleCheck};
 pub(super) fn report_ambiguous_updates(
     [landscape, stored]: [&Landscape<'_>; 2],
     pairs: &StoredObjects<'_>,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     // An unreadable object might resolve the ambiguity, and is reported anyway.
     if landscape.hides_objects || stored.hides_objects {
@@ -42,7 +42,7 @@ pub(super) fn report_ambiguous_updates(
 pub(super) fn report_duplicates(
     landscape: &Landscape<'_>,
     is_linted: impl Fn(FileId, &YamlDocument<'_>) -> bool,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     for (item, last) in landscape.repeated() {
         if !is_linted(item.file, item.document) || !is_linted(last.file, last.document) {

@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
-use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::linter::rules::Rule;
 use crate::linter::rules::provider::already_in_parent;
@@ -87,7 +86,7 @@ pub(crate) enum Condition {
 }
 
 impl Decision {
-    fn find_condition(self, rejection: &Reported) -> Option<Condition> {
+    fn find_condition(self, rejection: &Finding) -> Option<Condition> {
         let is_simulated = match self {
             // Whether a manifest can be decoded does not depend on the request.
             _ if rejection.origin == Origin::Decode => false,
@@ -109,7 +108,7 @@ impl Decision {
     }
 }
 
-fn is_about_unlisted_version(rejection: &Reported) -> bool {
+fn is_about_unlisted_version(rejection: &Finding) -> bool {
     [unknown_kubernetes_version::RULE.name, unknown_image_version::RULE.name]
         .contains(&rejection.rule)
 }
@@ -119,7 +118,7 @@ impl ObjectDecision {
     pub(super) fn find_condition(
         self,
         item: &DecodedObject<'_>,
-        rejection: &Reported,
+        rejection: &Finding,
         rejects_update: impl FnOnce() -> bool,
     ) -> Option<Condition> {
         if let Some(condition) =
@@ -144,12 +143,12 @@ pub(crate) struct Conditions(HashMap<FindingKey, (Condition, Arc<Subject>)>);
 
 type FindingKey = (SubjectId, &'static str, Place);
 
-fn identify(finding: &Reported) -> FindingKey {
+fn identify(finding: &Finding) -> FindingKey {
     (finding.subject_id(), finding.rule, finding.place)
 }
 
 impl Conditions {
-    pub(super) fn insert(&mut self, finding: &Reported, condition: Condition) {
+    pub(super) fn insert(&mut self, finding: &Finding, condition: Condition) {
         self.0.insert(identify(finding), (condition, Arc::clone(&finding.subject)));
     }
 
@@ -157,7 +156,7 @@ impl Conditions {
         self.0.extend(other.0);
     }
 
-    pub(crate) fn get(&self, finding: &Reported) -> Option<Condition> {
+    pub(crate) fn get(&self, finding: &Finding) -> Option<Condition> {
         self.0.get(&identify(finding)).map(|(condition, _)| *condition)
     }
 }

@@ -8,8 +8,6 @@ use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::config::{Preview, Settings};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
-use crate::base::reported::to_released;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::YamlDocument;
 use crate::linter::rules::{self, ObjectView, RuleCheck};
@@ -19,19 +17,10 @@ use super::indentation::explain_indentation;
 use super::{SearchBudget, postprocess, relative_path};
 
 /// Checks the YAML syntax of files.
-#[must_use]
-pub fn check_syntax<'f>(
-    sources: &Sources,
-    files: impl Iterator<Item = &'f ParsedFile<'f>>,
-) -> Vec<Finding> {
-    to_released(find_syntax_errors(sources, files))
-}
-
-/// Like [`check_syntax`], with the summaries.
 pub(crate) fn find_syntax_errors<'f>(
     sources: &Sources,
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
     for file in &files {
@@ -43,15 +32,9 @@ pub(crate) fn find_syntax_errors<'f>(
 }
 
 /// Checks documents whose `apiVersion` or `kind` is not recognised.
-#[must_use]
-pub fn check_unknown_kinds<'f>(files: impl Iterator<Item = &'f ParsedFile<'f>>) -> Vec<Finding> {
-    to_released(find_unknown_kinds(files))
-}
-
-/// Like [`check_unknown_kinds`], with the summaries.
 pub(crate) fn find_unknown_kinds<'f>(
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
     let templates = find_broken_templates(files.iter().copied());
@@ -66,7 +49,7 @@ pub(crate) fn find_unknown_kinds<'f>(
 
 /// Checks only syntax and decoding, for commands other than `lint`.
 #[derive(Clone, Copy, Debug)]
-pub struct DecodingCheck<'r, 'a> {
+pub(crate) struct DecodingCheck<'r, 'a> {
     /// The parsed files, without duplicates.
     pub files: &'r [&'a ParsedFile<'a>],
     /// The objects decoded from them.
@@ -80,7 +63,7 @@ pub struct DecodingCheck<'r, 'a> {
 impl<'a> DecodingCheck<'_, 'a> {
     /// The syntax and decoding errors in the files that `only` selects.
     #[must_use]
-    pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
+    pub(crate) fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
         let mut findings = Vec::new();
         for file in files() {
@@ -108,15 +91,10 @@ impl<'a> DecodingCheck<'_, 'a> {
         });
         explain_indentation(&mut findings, files(), &SearchBudget::default());
         postprocess::sort_findings(&mut findings, sources);
-        to_released(findings)
+        findings
     }
 
-    fn check_object(
-        &self,
-        item: &'a DecodedObject<'a>,
-        sources: &Sources,
-        out: &mut Vec<Reported>,
-    ) {
+    fn check_object(&self, item: &'a DecodedObject<'a>, sources: &Sources, out: &mut Vec<Finding>) {
         let mut findings = Vec::new();
         // The provider determines how `providerConfig` is decoded and what its type is called.
         let extension =
@@ -143,14 +121,14 @@ impl<'a> DecodingCheck<'_, 'a> {
 
 /// Whether a decoding error is inside `providerConfig`. The API server passes that field through,
 /// so the extension reports the error.
-pub(super) fn is_in_provider_config(finding: &Reported, item: &DecodedObject<'_>) -> bool {
+pub(super) fn is_in_provider_config(finding: &Finding, item: &DecodedObject<'_>) -> bool {
     finding.origin == Origin::Decode
         && relative_path(&finding.field, item)
             .after(["spec", "providerConfig"])
             .is_some_and(|below| !below.is_empty())
 }
 
-pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Reported>) {
+pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Finding>) {
     let (kind, name, prefix) = match &other.what {
         OtherKind::Unknown(unknown) => (Some(*unknown.kind), unknown.name, &unknown.prefix),
         OtherKind::Foreign(foreign) => (foreign.kind, None, &foreign.prefix),
@@ -162,6 +140,7 @@ pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Repo
         kind: kind.and_then(named),
         namespace: None,
         name: name.and_then(named),
+        ..Subject::default()
     });
     for rule in rules::all() {
         if let RuleCheck::Other(check) = rule.check {

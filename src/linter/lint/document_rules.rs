@@ -3,16 +3,15 @@
 use std::sync::{Arc, LazyLock};
 
 use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::Subject;
+use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::linter::rules::yaml::hide_secret_values;
 use crate::linter::rules::{self, DocumentView, Rule, RuleCheck};
 
 static DOCUMENT_RULES: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Document(_))));
 
-pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Reported>) {
+pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Finding>) {
     let start = out.len();
     for document in
         file.documents.iter().filter(|document| !file.strangers.contains(&document.index))

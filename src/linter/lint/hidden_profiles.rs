@@ -6,7 +6,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::IDENTITY_FIELDS;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::reported::Reported;
 use crate::linter::rules::namespaced::unknown_parent;
 use crate::linter::rules::shoot::unknown_profile;
 
@@ -15,7 +14,7 @@ use crate::linter::rules::shoot::unknown_profile;
 pub(super) fn report_unreadable_context<'a>(
     items: &[&'a DecodedObject<'a>],
     snapshot: &Snapshot<'a>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let context = snapshot.context;
     let unreadable: Vec<_> = context.items.iter().filter(|item| !item.unread.is_empty()).collect();
     let hides_profiles = context.hides_profiles() && !snapshot.input.hides_profiles();
@@ -41,21 +40,17 @@ pub(super) fn report_unreadable_context<'a>(
 }
 
 /// Returns the warning that the profile or parent of `item` is not among the readable objects.
-pub(crate) fn report_hidden_profile(item: &DecodedObject<'_>) -> Reported {
+pub(crate) fn report_hidden_profile(item: &DecodedObject<'_>) -> Finding {
     let rule = if item.is_shoot() { unknown_profile::RULE.name } else { unknown_parent::RULE.name };
     let message = "the profile that this object refers to is not among the readable objects, so \
                    cpcap did not check the object against it";
     let help = "render or fix the file that has the profile, or pass an export with `--stored`";
-    let finding = Reported::without_rule(
+    let finding = Finding::without_rule(
         rule,
         Severity::Warning,
         Origin::Input,
         item.name_at(),
         message.to_owned(),
     );
-    finding.map(|base| Finding {
-        subject: Arc::clone(item.subject()),
-        help: Some(help.to_owned()),
-        ..base
-    })
+    Finding { subject: Arc::clone(item.subject()), help: Some(help.to_owned()), ..finding }
 }

@@ -1,14 +1,13 @@
 //! What each finding means for its object, whatever is selected, suppressed or given another
-//! severity. The released `LintOutcome` cannot gain a field, so this travels next to it.
+//! severity.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Origin, Severity, Subject};
-use crate::base::reported::{MissingInput, Reported};
-use crate::base::source::{FileId, Place};
-use crate::linter::rules::{RuleImplication, RuleSpec, find_spec};
+use crate::base::finding::{Finding, MissingInput, Origin, Severity, Subject};
+use crate::base::source::FileId;
+use crate::linter::rules::{self, Rule, RuleImplication};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Implication {
@@ -28,7 +27,7 @@ impl Implication {
     /// `finding` must still have the severity that its rule gave it.
     fn new(finding: &Finding, missing: Option<&MissingInput>) -> Self {
         let declared = find_declared(finding);
-        if find_spec(finding.rule).is_some_and(RuleSpec::is_gap)
+        if rules::find(finding.rule).is_some_and(Rule::is_gap)
             && !super::decisions::is_rejection(finding)
             || finding.severity == Severity::Warning && declared == RuleImplication::GapIfWarning
         {
@@ -48,7 +47,7 @@ impl Implication {
 }
 
 fn find_declared(finding: &Finding) -> RuleImplication {
-    find_spec(finding.rule).map_or(RuleImplication::ByStage, |spec| spec.implication)
+    rules::find(finding.rule).map_or(RuleImplication::ByStage, |spec| spec.implication)
 }
 
 /// Identifies a finding, even after a fix or a source map has moved it.
@@ -67,10 +66,6 @@ pub(crate) struct Implications {
     is_accepted: HashMap<Arc<Subject>, bool>,
     /// Points to `migrate` if only a hidden note does.
     pub migration_advice: Option<String>,
-    /// The places that identify findings, by the other places that those mark.
-    pub identities: HashMap<Place, Place>,
-    /// The file that identifies each finding in its fingerprint. Empty if none has been moved.
-    pub fingerprint_files: Vec<FileId>,
     /// The files with an object that was not validated completely.
     pub incomplete_files: BTreeSet<FileId>,
 }
@@ -79,7 +74,7 @@ impl Implications {
     /// Decides which objects are accepted. `findings` are unfiltered, and `partial` has the
     /// documents that were not validated completely.
     pub(super) fn new(
-        findings: &[Reported],
+        findings: &[Finding],
         objects: &[&DecodedObject<'_>],
         partial: &BTreeSet<(FileId, usize)>,
     ) -> Self {
@@ -107,13 +102,13 @@ impl Implications {
 
     /// Remembers the implication of a finding whose severity is about to change, or that names a
     /// missing input.
-    pub(super) fn record(&mut self, finding: &Reported) {
+    pub(super) fn record(&mut self, finding: &Finding) {
         let implication = Implication::new(finding, finding.missing_input.as_ref());
         self.recorded.insert(identify(finding), implication);
     }
 
     /// Adds the `findings` that only a run for the target release has, with that run's `target`.
-    pub(crate) fn add_upgrade(&mut self, findings: &[Reported], target: &Self) {
+    pub(crate) fn add_upgrade(&mut self, findings: &[Finding], target: &Self) {
         for finding in findings {
             let implication = match target.of(finding) {
                 Implication::Rejected | Implication::Broken => Implication::BlocksUpgrade,
@@ -127,7 +122,6 @@ impl Implications {
     pub(crate) fn merge(&mut self, other: Self) {
         self.migration_advice = self.migration_advice.take().or(other.migration_advice);
         self.recorded.extend(other.recorded);
-        self.identities.extend(other.identities);
         self.incomplete_files.extend(other.incomplete_files);
         #[expect(clippy::iter_over_hash_type, reason = "the result does not depend on the order")]
         for (subject, is_accepted) in other.is_accepted {

@@ -8,13 +8,13 @@ use crate::analysis::probes::markers::identify_object;
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::RuleSelection;
 use crate::base::config::baseline::{Baseline, BaselineEntry};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Sources, Span};
 use crate::linter::suppress::build_anchor;
 
 /// Records the origins of the findings that an override may apply to. Finding one can take a render.
 pub(crate) fn record_origin_files(
-    findings: &mut [Reported],
+    findings: &mut [Finding],
     selection: &RuleSelection,
     sources: &Sources,
 ) {
@@ -46,13 +46,13 @@ impl<'s> InputBaseline<'s> {
     }
 
     /// Returns the number of findings that it has removed.
-    pub(super) fn remove_accepted(&mut self, findings: &mut Vec<Reported>) -> usize {
+    pub(super) fn remove_accepted(&mut self, findings: &mut Vec<Finding>) -> usize {
         let before = findings.len();
         findings.retain(|finding| !self.accept(finding));
         before - findings.len()
     }
 
-    fn accept(&mut self, finding: &Reported) -> bool {
+    fn accept(&mut self, finding: &Finding) -> bool {
         let Some(inputs) = self.sources.get(finding.place.file).rendered_from() else {
             return false;
         };
@@ -80,7 +80,7 @@ impl<'s> InputBaseline<'s> {
     }
 
     /// Whether an entry is about the object and the place of a finding, as rendered or as written.
-    fn describes(&mut self, entry: &BaselineEntry, finding: &Reported, origin: Place) -> bool {
+    fn describes(&mut self, entry: &BaselineEntry, finding: &Finding, origin: Place) -> bool {
         let file = self
             .parsed
             .entry(origin.file)

@@ -7,10 +7,9 @@ use similar::ChangeTag;
 
 use super::document_rules::run_document_rules;
 use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::{Edit, Origin, Severity};
+use crate::base::finding::{Edit, Finding, Origin, Repair, Severity};
 use crate::base::line_diff::diff_lines;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::{Repair, Reported};
 use crate::base::secrets::{HIDDEN, SecretSpans, mask_cell, mask_key};
 use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
 use crate::base::source::{FileId, Source, Sources, Span};
@@ -81,7 +80,7 @@ pub(super) fn parse_text<'s>(file: FileId, source: &'s Source, text: &'s str) ->
 }
 
 /// Reports the confirmed mistakes in the inputs from which `files` are rendered.
-pub(super) fn report_input_mistakes(files: &[&ParsedFile<'_>], sources: &Sources) -> Vec<Reported> {
+pub(super) fn report_input_mistakes(files: &[&ParsedFile<'_>], sources: &Sources) -> Vec<Finding> {
     let mistakes = sources.probes.as_ref().map_or(&[][..], |probes| &probes.mistakes);
     let mut findings = Vec::new();
     if mistakes.is_empty() {
@@ -106,7 +105,7 @@ pub(super) fn report_input_mistakes(files: &[&ParsedFile<'_>], sources: &Sources
 pub(super) fn report_mistake(
     mistake: &InputMistake,
     sources: &Sources,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let source = sources.get(mistake.place.file);
     let span = mistake.place.span;

@@ -16,7 +16,7 @@ mod implications;
 mod indentation;
 mod input_settings;
 mod inputs;
-pub mod namespaced;
+pub(crate) mod namespaced;
 mod object;
 mod origins;
 mod outcome;
@@ -52,43 +52,42 @@ use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::Settings;
-use crate::base::finding::Origin;
+use crate::base::finding::{Finding, Origin};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources, Span};
 use crate::linter::lint::conflicts::UpdateConflicts;
 use crate::linter::lint::patched_fields::ShootPatches;
 
 pub(crate) use causes::{apply_repairs, link_by_rule_pairs};
 pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
-pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
+pub(crate) use decoding::DecodingCheck;
 pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};
 pub(crate) use implications::{Implication, Implications, reports_gap};
 pub(crate) use indentation::explain_indentation;
 pub(crate) use input_settings::record_origin_files;
 pub(crate) use origins::move_to_origins;
-pub(crate) use outcome::LintRun;
-pub use outcome::{
-    FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,
-    UnreadableUser,
+pub use outcome::LintOutcome;
+pub use outcome::Summary;
+pub(crate) use outcome::{
+    FixCounts, Fixable, NotShown, ParserCounts, SkippedDocument, UnreadableUser,
 };
 pub(crate) use postprocess::sort_findings;
 pub(crate) use profile_errors::{ValidatedProfiles, validate_profiles};
-pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
+pub use public::{lint, lint_parsed, lint_with_context};
 pub(crate) use render_failures::explain_render_failure;
 pub(crate) use request::{LintRequest, LintedUpdate, lint_snapshot};
 pub(crate) use search_budget::SearchBudget;
-pub use uncertainty::describe_uncertainty;
+pub(crate) use uncertainty::describe_uncertainty;
 pub(crate) use update::{introduced_errors, lint_as_update};
 pub(crate) use upgrade::take_upgrade_findings;
 pub(crate) use validation::validate_objects;
-pub use verdicts::{FilteredCounts, LintVerdict, LintVerdicts};
+pub(crate) use verdicts::{FilteredCounts, LintVerdict, LintVerdicts};
 
 /// The result for some objects.
 #[derive(Default)]
 struct BatchResult {
-    findings: Vec<Reported>,
+    findings: Vec<Finding>,
     conditions: Conditions,
     /// The documents that were only partly validated.
     partial: Vec<(FileId, usize)>,
@@ -126,7 +125,7 @@ struct FleetContext<'a> {
 /// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
 /// path are dropped.
 fn drop_follow_up_errors(
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
     item: &DecodedObject<'_>,
     rejected: &RejectedFields,
 ) {
@@ -149,7 +148,7 @@ fn is_unexpected_collection(problem: &ShapeProblem) -> bool {
 
 /// Whether a finding is about a `rejected` field, or depends on one.
 fn reads_rejected_field(
-    finding: &Reported,
+    finding: &Finding,
     item: &DecodedObject<'_>,
     rejected: &RejectedFields,
 ) -> bool {
@@ -161,13 +160,3 @@ fn reads_rejected_field(
 fn relative_path(path: &FieldPath, item: &DecodedObject<'_>) -> FieldPath {
     FieldPath::of(path.below(&item.object.prefix).unwrap_or(path.steps()))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DecodingCheck as Reading, FilteredCounts as Hidden, LintOutcome as Outcome,
-    LintVerdict as Answer, LintVerdicts as Answers, ParserCounts as Readers,
-    SkippedDocument as Skipped, UnreadableUser as UnreadUser, check_syntax as texts,
-    check_unknown_kinds as unknown, lint_paired as lint_known, lint_parsed as lint_read,
-    lint_with_context as lint_among, lint_with_progress as lint_watched,
-};

@@ -14,8 +14,7 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec, duplicate_keys};
 use crate::analysis::resolution::extension::{self};
 use crate::base::config::Settings;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Origin;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Origin};
 use crate::linter::lint::unreadable::UnreadableParts;
 use crate::linter::rules::{self, ObjectView, ProfileUsageView, Rule, RuleCheck, StoredProfile};
 
@@ -25,7 +24,7 @@ static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {
 });
 
 /// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
-pub(super) fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Reported>) {
+pub(super) fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Finding>) {
     let view =
         ObjectView { item, old: None, part: None, apply_mode: ApplyMode::default(), settings };
     let mut findings = Vec::new();
@@ -43,7 +42,7 @@ pub(super) fn lint_object<'a>(
     item: &'a DecodedObject<'a>,
     old: Option<&'a DecodedObject<'a>>,
     run: LintContext<'a>,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) -> bool {
     let settings = run.settings;
     let mut is_complete = true;
@@ -145,7 +144,7 @@ fn run_object_rules<'a>(
     item: &'a DecodedObject<'a>,
     view: &ObjectView<'_>,
     run: LintContext<'a>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) -> RejectedFields {
     let incomplete = item.document.incomplete;
     let part = view.part;

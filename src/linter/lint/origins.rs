@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
-use super::{Implications, LintOutcome};
+use super::LintOutcome;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, FindingCause};
 use crate::base::sort::StableSort as _;
@@ -14,21 +14,16 @@ struct Moved {
     finding: Finding,
     /// The place in the rendered text.
     from: Place,
-    fingerprint_file: FileId,
 }
 
 /// Moves each finding to its origin. Marks the inputs whose other lines must not be quoted.
-pub(crate) fn move_to_origins(
-    outcome: &mut LintOutcome,
-    implications: &mut Implications,
-    sources: &mut Sources,
-) {
+pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) {
     if outcome.files.iter().all(|file| sources.get(*file).rendered_from().is_none()) {
         return;
     }
     let wrapped = list_wrapped_inputs(&outcome.findings, sources);
     let findings = std::mem::take(&mut outcome.findings);
-    let mut moved = move_findings(findings, &implications.identities, sources);
+    let mut moved = move_findings(findings, sources);
     link_repetitions(&mut moved);
     let mut files: HashSet<FileId> = outcome.files.iter().copied().collect();
     let mut users = HashMap::new();
@@ -36,7 +31,7 @@ pub(crate) fn move_to_origins(
     for Moved { finding, .. } in &moved {
         affected.entry(finding.place).or_default().insert(finding.subject.qualified());
     }
-    for Moved { mut finding, from, fingerprint_file } in moved {
+    for Moved { mut finding, from } in moved {
         let key = (finding.place.file, finding.subject.kind.clone());
         let objects = *users.entry(key).or_insert_with(|| count_objects(&finding, sources));
         if finding.place.file != from.file && objects > 1 {
@@ -54,7 +49,6 @@ pub(crate) fn move_to_origins(
             outcome.files.push(finding.place.file);
         }
         outcome.findings.push(finding);
-        implications.fingerprint_files.push(fingerprint_file);
     }
     outcome.recount();
     for file in wrapped {
@@ -77,11 +71,7 @@ fn list_wrapped_inputs(findings: &[Finding], sources: &Sources) -> BTreeSet<File
 }
 
 /// Returns the findings in the order of their origins. Those of several landscapes can become equal.
-fn move_findings(
-    findings: Vec<Finding>,
-    identities: &HashMap<Place, Place>,
-    sources: &Sources,
-) -> Vec<Moved> {
+fn move_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<Moved> {
     let map = SourceMap::new(sources);
     let mut seen = HashSet::new();
     let mut moved = Vec::new();
@@ -94,9 +84,7 @@ fn move_findings(
             finding.subject.qualified(),
             finding.field_and_message(),
         )) {
-            let identity = identities.get(&from).copied().unwrap_or(from);
-            let fingerprint_file = map.find_fingerprint_file(identity);
-            moved.push(Moved { finding, from, fingerprint_file });
+            moved.push(Moved { finding, from });
         }
     }
     // What the renderer has lost comes first, because it may explain what is wrong with its output.

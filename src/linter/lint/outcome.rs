@@ -7,13 +7,13 @@ use serde::Serialize;
 
 use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::base::finding::{Finding, Severity};
-use crate::base::reported::{Reported, to_released};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
 use crate::linter::lint::{Implications, LintVerdicts};
 
 /// The findings and statistics of a lint run.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct LintOutcome {
     /// The findings, sorted by file name, document, position and rule.
     pub findings: Vec<Finding>,
@@ -33,26 +33,7 @@ pub struct LintOutcome {
     pub unread_users: Vec<UnreadableUser>,
     /// The verdict for each object, if `Settings::answers` is set.
     pub answers: LintVerdicts,
-}
-
-/// A [`LintOutcome`] whose findings still have their summaries.
-pub(crate) struct LintRun {
-    pub findings: Vec<Reported>,
-    /// Lacks the findings and their counts.
-    pub outcome: LintOutcome,
-    pub implications: Implications,
-}
-
-impl LintRun {
-    pub(crate) fn into_outcome(self) -> LintOutcome {
-        self.finish().0
-    }
-
-    pub(crate) fn finish(self) -> (LintOutcome, Implications) {
-        let mut outcome = LintOutcome { findings: to_released(self.findings), ..self.outcome };
-        outcome.recount();
-        (outcome, self.implications)
-    }
+    pub(crate) implications: Implications,
 }
 
 impl LintOutcome {
@@ -70,6 +51,7 @@ impl LintOutcome {
         self.summary.ignored += other.summary.ignored;
         self.summary.not_shown.warnings += other.summary.not_shown.warnings;
         self.summary.not_shown.notes += other.summary.not_shown.notes;
+        self.implications.merge(other.implications);
         self.remove_duplicates();
     }
 
@@ -135,6 +117,7 @@ pub struct SkippedDocument {
 /// The totals of a lint run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[non_exhaustive]
 pub struct Summary {
     /// Files read.
     pub files: usize,

@@ -10,13 +10,13 @@ use super::indentation::explain_indentation;
 use super::inputs::report_input_mistakes;
 use super::postprocess::{build_outcome, sort_findings};
 use super::validation::check_snapshot;
-use super::{BatchResult, Conditions, DecisionLookup, LintRun, SearchBudget, cross_object};
+use super::{BatchResult, Conditions, DecisionLookup, LintOutcome, SearchBudget, cross_object};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 
 /// The decoded input of a run.
 pub(super) struct Pipeline<'p, 'a> {
@@ -29,7 +29,7 @@ pub(super) struct Pipeline<'p, 'a> {
     pub settings: &'p Settings,
     pub progress: Option<&'p dyn Fn(usize, usize)>,
     /// Replaces the rejections of the rules with those of a simulated apply.
-    pub revise: &'p dyn Fn(&mut Vec<Reported>),
+    pub revise: &'p dyn Fn(&mut Vec<Finding>),
 }
 
 impl Pipeline<'_, '_> {
@@ -37,10 +37,10 @@ impl Pipeline<'_, '_> {
     /// adds are never folded.
     pub(super) fn run(
         &self,
-        extend: impl FnOnce(&mut Vec<Reported>),
+        extend: impl FnOnce(&mut Vec<Finding>),
         relint: Option<Relint<'_>>,
         budget: &SearchBudget,
-    ) -> (LintRun, Conditions) {
+    ) -> (LintOutcome, Conditions) {
         let snapshot = self.snapshot;
         let input = snapshot.input;
 
@@ -58,26 +58,27 @@ impl Pipeline<'_, '_> {
 
         // 4. Apply the rule settings, the suppressions and the baseline.
         let partial = BTreeSet::from_iter(partial);
-        let (mut run, tracker) =
+        let (mut outcome, tracker) =
             build_outcome(snapshot, self.old, &partial, findings, self.settings);
 
         // 5. Link each consequence to its cause.
         let files = [input.files(), snapshot.context.files(), self.old.files()].concat();
         let objects = input.all().into_iter().chain(&input.patches);
-        link_by_rule_pairs(&mut run.findings, files.into_iter(), objects);
-        sort_findings(&mut run.findings, snapshot.sources);
+        link_by_rule_pairs(&mut outcome.findings, files.into_iter(), objects);
+        sort_findings(&mut outcome.findings, snapshot.sources);
         if let Some((relint, unfiltered)) = trials {
-            link_consequences(&mut run.findings, &unfiltered, snapshot, relint, budget);
+            link_consequences(&mut outcome.findings, &unfiltered, snapshot, relint, budget);
         }
-        drop_fixes_of_consequences(&mut run.findings, snapshot.sources);
+        drop_fixes_of_consequences(&mut outcome.findings, snapshot.sources);
         // The verdicts refer to the findings by position, so those must be in their final order.
-        run.outcome.answers = tracker.finish(&run.findings);
+        outcome.answers = tracker.finish(&outcome.findings);
 
         // 6. List the objects that could not be compared with the old ones.
-        run.outcome.unread_users = cross_object::find_unreadable_users(snapshot, self.pairs);
-        run.outcome.unread_users.extend(possible_users);
-        run.outcome.ambiguous = self.pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
-        (run, conditions)
+        outcome.unread_users = cross_object::find_unreadable_users(snapshot, self.pairs);
+        outcome.unread_users.extend(possible_users);
+        outcome.ambiguous = self.pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
+        outcome.recount();
+        (outcome, conditions)
     }
 
     /// Validates the objects, which is all that a trial repeats.

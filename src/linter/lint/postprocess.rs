@@ -13,12 +13,10 @@ use crate::analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile
 use crate::analysis::messages::variants::suggest_migration;
 use crate::base::config::baseline::Baseline;
 use crate::base::config::{ProviderRules, Settings, selector_specificity};
-use crate::base::finding::{ErrorType, Origin, Severity, Subject};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::outcome::LintRun;
 use crate::linter::rules::design::capability_in_version_suffix;
 use crate::linter::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
 use crate::linter::suppress::{
@@ -31,15 +29,15 @@ pub(super) fn build_outcome(
     snapshot: &Snapshot<'_>,
     stored: &Landscape<'_>,
     partial: &BTreeSet<(FileId, usize)>,
-    mut findings: Vec<Reported>,
+    mut findings: Vec<Finding>,
     settings: &Settings,
-) -> (LintRun, FindingTracker) {
+) -> (LintOutcome, FindingTracker) {
     let sources = snapshot.sources;
     let landscape = snapshot.input;
     let context = snapshot.context;
     let files = landscape.files();
     let selection = &settings.choice;
-    let is_selected = |finding: &Reported| selection.shows_finding(finding);
+    let is_selected = |finding: &Finding| selection.shows_finding(finding);
     let all_files = [files, context.files(), stored.files()].concat();
     let objects = landscape.all();
     let tracked = settings.answers.then_some(&objects[..]);
@@ -123,9 +121,6 @@ pub(super) fn build_outcome(
             implications.record(finding);
         }
         finding.severity = severity.unwrap_or(finding.severity);
-        if let Some(identity) = finding.identity {
-            implications.identities.insert(finding.place, identity);
-        }
     }
     rules::yaml::unrendered_template::advise_on_charts(&mut findings, sources);
     implications.migration_advice = advise_on_hidden_variants(&findings, &objects, settings);
@@ -143,15 +138,16 @@ pub(super) fn build_outcome(
         ..Summary::default()
     };
     let outcome = LintOutcome {
+        findings,
+        implications,
         crowded: find_crowded_files(&objects),
-
         summary,
         files: files.iter().map(|file| file.file).collect(),
         skipped,
         readers: count_parsers(files),
         ..LintOutcome::default()
     };
-    (LintRun { findings, outcome, implications }, tracker)
+    (outcome, tracker)
 }
 
 fn feeds_context(input: FileId, snapshot: &Snapshot<'_>) -> bool {
@@ -177,8 +173,8 @@ fn find_crowded_files(objects: &[&DecodedObject<'_>]) -> BTreeSet<FileId> {
 
 /// Lets `remove` match the findings as they are, and then in their former form.
 fn remove_in_either_form(
-    findings: &mut Vec<Reported>,
-    mut remove: impl FnMut(&mut Vec<Reported>) -> usize,
+    findings: &mut Vec<Finding>,
+    mut remove: impl FnMut(&mut Vec<Finding>) -> usize,
 ) -> usize {
     let mut count = remove(findings);
     if findings.iter().any(|finding| finding.former.is_some()) {
@@ -191,8 +187,8 @@ fn remove_in_either_form(
 
 /// Calls `remove` again with the anchors that hide no value, which a baseline may have.
 fn remove_by_either_anchor(
-    findings: &mut Vec<Reported>,
-    mut remove: impl FnMut(&mut Vec<Reported>) -> usize,
+    findings: &mut Vec<Finding>,
+    mut remove: impl FnMut(&mut Vec<Finding>) -> usize,
 ) -> usize {
     let mut count = remove(findings);
     if findings.iter().any(|finding| finding.unmasked_anchor.is_some()) {
@@ -203,7 +199,7 @@ fn remove_by_either_anchor(
     count
 }
 
-fn swap_anchors(findings: &mut [Reported]) {
+fn swap_anchors(findings: &mut [Finding]) {
     for finding in findings {
         if let Some(other) = finding.unmasked_anchor.take() {
             finding.unmasked_anchor = Some(std::mem::replace(&mut finding.anchor, other));
@@ -212,7 +208,7 @@ fn swap_anchors(findings: &mut [Reported]) {
 }
 
 /// Exchanges the rule and place of each finding with its former ones, if it has any.
-fn swap_former_forms(findings: &mut [Reported]) {
+fn swap_former_forms(findings: &mut [Finding]) {
     for finding in findings {
         if let Some((rule, place)) = finding.former {
             finding.former = Some((finding.rule, finding.place));
@@ -223,7 +219,7 @@ fn swap_former_forms(findings: &mut [Reported]) {
 }
 
 fn advise_on_hidden_variants(
-    findings: &[Reported],
+    findings: &[Finding],
     objects: &[&DecodedObject<'_>],
     settings: &Settings,
 ) -> Option<String> {
@@ -239,7 +235,7 @@ fn advise_on_hidden_variants(
 }
 
 /// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.
-fn drop_rejected_shadows(findings: &mut Vec<Reported>) {
+fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
     if !findings.iter().any(is_shadow) {
         return;
     }
@@ -257,12 +253,12 @@ fn drop_rejected_shadows(findings: &mut Vec<Reported>) {
     });
 }
 
-fn is_shadow(finding: &Reported) -> bool {
+fn is_shadow(finding: &Finding) -> bool {
     rules::role(finding.rule) == Some(RuleRole::Shadow)
 }
 
 /// Removes and counts the findings below the minimum severity.
-fn hide_below_level(findings: &mut Vec<Reported>, settings: &Settings) -> NotShown {
+fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
     let mut count = NotShown::default();
     findings.retain(|finding| {
         let shown = finding.severity >= settings.level || settings.choice.selects_finding(finding);
@@ -279,8 +275,8 @@ fn hide_below_level(findings: &mut Vec<Reported>, settings: &Settings) -> NotSho
 }
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
-pub(crate) fn sort_findings(findings: &mut [Reported], sources: &Sources) {
-    let key = |finding: &Reported| {
+pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
+    let key = |finding: &Finding| {
         let file = sources.get(finding.place.file).name();
         let position = (finding.subject.document, finding.place.span);
         (file, position, finding.follows, finding.rule)
@@ -318,7 +314,7 @@ fn list_skipped_documents(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
     skipped
 }
 
-fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Reported>) {
+fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Finding>) {
     let file = suppression.place.file;
     let subject = match &suppression.reach {
         SuppressionScope::Object { subject, .. } => Arc::clone(subject),
@@ -389,7 +385,7 @@ impl SuppressionAuditor<'_> {
     }
 
     /// Reports the entries of a baseline that match no finding.
-    fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Reported>) {
+    fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Finding>) {
         let subject = Arc::new(Subject::default());
         let linted = baseline.names.iter().filter(|(file, _)| self.files.contains(file));
         let named: HashMap<&str, FileId> =

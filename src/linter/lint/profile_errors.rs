@@ -17,11 +17,10 @@ use crate::analysis::profile_errors::{
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::{ErrorType, Origin};
+use crate::base::finding::{ErrorType, Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::progress::Step;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::threads;
@@ -112,7 +111,7 @@ fn find_rejections<'a>(
     snapshot: &Snapshot<'a>,
     items: &[&'a DecodedObject<'a>],
     settings: &Settings,
-) -> Vec<Vec<Reported>> {
+) -> Vec<Vec<Finding>> {
     let settings = &Settings {
         gates: settings.gates,
         operation: Operation::Update,
@@ -142,8 +141,8 @@ fn find_profile_rejections<'a: 'r, 'r>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     run: LintContext<'r>,
-    dropped: &HashMap<FileId, Vec<Reported>>,
-) -> Vec<Reported> {
+    dropped: &HashMap<FileId, Vec<Finding>>,
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     // The API server has accepted what it stores, and it may be newer than cpcap.
     if !item.source.is_stored() && !item.is_stored_state(snapshot.sources) {
@@ -170,7 +169,7 @@ fn find_profile_rejections<'a: 'r, 'r>(
 /// Keeps the errors that a child has as an update of its export, unless the export has them too. The
 /// API server accepted its entries before the parent had them, and keeps them in effect.
 fn drop_errors_of_stored_entries<'a: 'r, 'r>(
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     run: LintContext<'r>,
@@ -182,11 +181,11 @@ fn drop_errors_of_stored_entries<'a: 'r, 'r>(
     let [update, existing] = [item, stored].map(|object| {
         let mut errors = Vec::new();
         lint_object(object, Some(stored), run, &mut errors);
-        errors.retain(|error| decisions::is_rejection(error));
+        errors.retain(decisions::is_rejection);
         errors
     });
     // The two files have only the position of the parent's entry in common.
-    let identify = |error: &Reported| (error.rule, error.related.first().map(|label| label.place));
+    let identify = |error: &Finding| (error.rule, error.related.first().map(|label| label.place));
     findings.retain(|finding| {
         update.iter().any(|error| (error.rule, error.place) == (finding.rule, finding.place))
             && (finding.related.is_empty()
@@ -198,7 +197,7 @@ fn drop_errors_of_stored_entries<'a: 'r, 'r>(
 fn find_dropped_values<'a>(
     snapshot: &Snapshot<'a>,
     items: &[&'a DecodedObject<'a>],
-) -> HashMap<FileId, Vec<Reported>> {
+) -> HashMap<FileId, Vec<Finding>> {
     let damaged: HashSet<FileId> = items
         .iter()
         .filter(|item| !item.document.problems.is_empty() && !item.source.is_stored())
@@ -217,7 +216,7 @@ fn find_dropped_values<'a>(
 
 fn convert_findings<'a>(
     item: &'a DecodedObject<'a>,
-    findings: &[Reported],
+    findings: &[Finding],
     snapshot: &Snapshot<'a>,
 ) -> Vec<ProfileError> {
     if findings.is_empty() {
@@ -252,14 +251,14 @@ fn convert_findings<'a>(
 
 /// Returns the offset of the value that a finding is about. A duplicate key that wrong indentation
 /// causes is shown at the shifted line, which may be part of the overwritten value.
-fn locate_symptom(finding: &Reported) -> u32 {
+fn locate_symptom(finding: &Finding) -> u32 {
     let place = finding.former.map_or(finding.place, |(_, place)| place);
     place.span.start
 }
 
 /// Whether an error leaves its entry valid. `has_unused_image` is set if another error reports an
 /// unused image name.
-fn is_harmless(finding: &Reported, has_unused_image: bool) -> bool {
+fn is_harmless(finding: &Finding, has_unused_image: bool) -> bool {
     match find_invalidation(finding.rule) {
         Invalidation::Nothing => true,
         Invalidation::UnmappedName => !has_unused_image,
@@ -273,7 +272,7 @@ fn is_harmless(finding: &Reported, has_unused_image: bool) -> bool {
 /// Returns the scopes of a finding's invalid `paths`, and of the fields that it splits or displaces.
 fn locate_scopes(
     item: &DecodedObject<'_>,
-    finding: &Reported,
+    finding: &Finding,
     mut paths: Vec<FieldPath>,
 ) -> Vec<ErrorScope> {
     let split = paths.iter().flat_map(|path| list_split_fields(item.cursor(), path));
@@ -290,7 +289,7 @@ fn locate_scopes(
 }
 
 fn build_error(
-    finding: &Reported,
+    finding: &Finding,
     shown: Place,
     scopes: Vec<ErrorScope>,
     sources: &Sources,
@@ -345,12 +344,12 @@ fn list_underived_versions<'a>(
     scopes
 }
 
-fn is_structural(finding: &Reported) -> bool {
+fn is_structural(finding: &Finding) -> bool {
     finding.origin == Origin::Input || is_decoding_error(finding)
 }
 
 /// Decoding errors in `providerConfig` have the origin `Provider`, so this goes by the rule.
-fn is_decoding_error(finding: &Reported) -> bool {
+fn is_decoding_error(finding: &Finding) -> bool {
     rules::find(finding.rule).is_some_and(|rule| rule.origin == Origin::Decode)
 }
 
@@ -358,7 +357,7 @@ fn is_decoding_error(finding: &Reported) -> bool {
 /// which is more reliable than the path that Gardener reports after merging or converting.
 fn list_invalid_fields(
     item: &DecodedObject<'_>,
-    finding: &Reported,
+    finding: &Finding,
     written: &[FieldPath],
 ) -> Vec<FieldPath> {
     if find_invalidation(finding.rule) == Invalidation::DroppedValue {

@@ -44,7 +44,7 @@ pub(super) fn collect_project_entries<'a>(
             }
         }
         let mut versions = child.spec.machine_images.iter().flat_map(|image| image.versions.iter());
-        if !vocabulary.is_empty() && versions.any(merge::says_more_than_a_date) {
+        if !vocabulary.is_empty() && versions.any(merge::replaces_parent_version) {
             let extension = run.parents.provided(item, run.sources);
             let mut spec = ProfileExtension::spec_of_child(extension.as_ref(), child, vocabulary);
             merge::convert_to_parent_format(&mut spec, vocabulary);
@@ -69,7 +69,7 @@ pub(super) fn replaces_version(item: &DecodedObject<'_>, run: LintContext<'_>) -
     };
     child.spec.machine_images.iter().any(|image| {
         image.versions.iter().any(|version| {
-            merge::says_more_than_a_date(version)
+            merge::replaces_parent_version(version)
                 && has_image_version(&found.parent.profile, *image.name, *version.version())
         })
     })

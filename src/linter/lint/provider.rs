@@ -7,10 +7,10 @@ use super::decisions::Purpose;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
 use crate::base::config::{Operation, Settings};
+use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::ShapeKind;
-use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
@@ -65,7 +65,7 @@ pub(super) fn validate_profile_config<'a>(
     extension: &'a ProfileExtension<'a>,
     mutated: Option<&'a CloudProfile<'a>>,
     purpose: Purpose,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let (item, Some(matcher)) = (view.item, view.matcher) else {
         return Vec::new();
     };
@@ -152,7 +152,7 @@ pub(super) fn validate_child_config(
     matcher: &Matcher<'_, '_>,
     extension: &ProfileExtension<'_>,
     purpose: Purpose,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let parent = family.parent;
     let parent_context = ParentContext::new(parent.item, own.child.parent.name.span);
     let whole = matcher.profile();
@@ -189,7 +189,7 @@ fn run_provider_rules(
     view: &ProviderConfigView<'_>,
     parent_context: Option<ParentContext<'_>>,
     purpose: Purpose,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let item = view.item;
     let mut findings = Vec::new();
     let applies = |rule: &Rule| rule.applies(item.document.incomplete);

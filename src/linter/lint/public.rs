@@ -1,9 +1,6 @@
 //! The library's entry points, which each build a [`LintRequest`].
 
-use std::cell::RefCell;
-
 use super::{LintOutcome, LintRequest};
-use crate::analysis::landscape::pairing::KnownPairing;
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
@@ -44,53 +41,17 @@ pub fn lint_with_context(
     old: &[InputFile],
     settings: &Settings,
 ) -> LintOutcome {
-    lint_with_progress(sources, input, context, old, settings, &mut |_, _| {})
-}
-
-/// Like [`lint_with_context`], and periodically calls `progress(done, total)` with object counts.
-#[must_use]
-pub fn lint_with_progress(
-    sources: &Sources,
-    input: &[InputFile],
-    context: &[InputFile],
-    old: &[InputFile],
-    settings: &Settings,
-    progress: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
     let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
-    lint_paired(sources, [&input, &context, &old], None, settings, progress)
+    lint_parsed(sources, [&input, &context, &old], settings)
 }
 
-/// Lints parsed files, given as `[input, context, stored]`.
+/// Lints parsed files.
 #[must_use]
 pub fn lint_parsed<'a>(
     sources: &'a Sources,
-    files: [&'a [&'a ParsedFile<'a>]; 3],
+    [input, context, old]: [&'a [&'a ParsedFile<'a>]; 3],
     settings: &'a Settings,
-    progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    lint_paired(sources, files, None, settings, progress)
-}
-
-/// Lints parsed files, optionally with a precomputed pairing of new and stored objects.
-#[must_use]
-pub fn lint_paired<'a>(
-    sources: &'a Sources,
-    files: [&'a [&'a ParsedFile<'a>]; 3],
-    known: Option<&KnownPairing<'_>>,
-    settings: &'a Settings,
-    progress: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
-    let [input, context, old] = files;
-    let progress = RefCell::new(progress);
-    let request = LintRequest {
-        old,
-        pairing: known,
-        // A pairing refers to the parsed objects, so it does not hold for repaired ones.
-        traces_causes: known.is_none(),
-        progress: Some(&|done, total| progress.borrow_mut()(done, total)),
-        ..LintRequest::new(sources, input, context, settings)
-    };
-    request.run()
+    LintRequest::new(sources, input, context, settings).updating(old).tracing_causes().run()
 }

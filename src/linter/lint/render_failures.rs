@@ -6,7 +6,6 @@ use crate::analysis::landscape::ParsedFile;
 use crate::analysis::probes::texts::ParsedData;
 use crate::analysis::probes::{InsertionMistake, explain_failure, find_broken_insertion};
 use crate::base::finding::{Finding, Severity};
-use crate::base::reported::Reported;
 use crate::base::source::rendering::{DataFile, Rendering};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
@@ -27,7 +26,7 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
     );
     let mut findings = find_syntax_errors(sources, files.iter());
     // Helm accepts a duplicate key, and any other error is more certain to stop Kustomize.
-    let is_duplicate = |finding: &Reported| finding.rule == duplicate_key::RULE.name;
+    let is_duplicate = |finding: &Finding| finding.rule == duplicate_key::RULE.name;
     findings.retain(|finding| {
         finding.severity == Severity::Error || finding.rule == ignored_content::RULE.name
     });
@@ -44,15 +43,11 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
         report_mistake(&mistake, sources, &mut findings);
     }
     anchor_findings(&mut findings, files.iter());
-    let finish = |finding: Reported| Finding {
-        severity: Severity::Error,
-        fix: None,
-        ..finding.into_finding()
-    };
+    let finish = |finding: Finding| Finding { severity: Severity::Error, fix: None, ..finding };
     findings.into_iter().map(finish).collect()
 }
 
-fn report_insertion(rendering: &Rendering, sources: &Sources) -> Option<Reported> {
+fn report_insertion(rendering: &Rendering, sources: &Sources) -> Option<Finding> {
     let (place, mistake) = find_broken_insertion(rendering, sources)?;
     let (message, help) = match mistake {
         InsertionMistake::TooShallow(width) => (
@@ -64,7 +59,7 @@ fn report_insertion(rendering: &Rendering, sources: &Sources) -> Option<Reported
             format!("add `| {function}` after this value"),
         ),
     };
-    Some(Finding::for_failed_render(place, message, help).into())
+    Some(Finding::for_failed_render(place, message, help))
 }
 
 /// Returns a file with only the YAML that a renderer parses from its strings.

@@ -13,10 +13,9 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::outcome::LintRun;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::rules::design::catalog_mismatch;
 use crate::linter::rules::shoot::name_too_long::is_refuted_by_export;
@@ -49,7 +48,7 @@ pub(crate) struct LintRequest<'a> {
 }
 
 /// Changes the findings of a run before they are filtered and counted.
-type Revise<'r> = &'r dyn Fn(LintRequest<'_>, &LintedUpdate<'_>, &mut Vec<Reported>);
+type Revise<'r> = &'r dyn Fn(LintRequest<'_>, &LintedUpdate<'_>, &mut Vec<Finding>);
 
 /// The objects of a lint run, paired with their old revisions.
 pub(crate) struct LintedUpdate<'a> {
@@ -96,23 +95,26 @@ impl<'a> LintRequest<'a> {
     }
 
     pub(crate) fn run(self) -> LintOutcome {
-        self.run_with(&|_, _, _| {}).into_outcome()
+        self.run_with(&|_, _, _| {})
     }
 
     /// Lets `revise` change the findings before they are filtered and counted.
-    pub(crate) fn run_with(self, revise: Revise<'_>) -> LintRun {
+    pub(crate) fn run_with(self, revise: Revise<'_>) -> LintOutcome {
         let (run, _) = self.execute(None, revise);
         run
     }
 
-    /// Like [`Self::run`], but returns only the findings, with their summaries.
-    pub(crate) fn list_findings(self) -> Vec<Reported> {
+    /// Like [`Self::run`], but returns only the findings.
+    pub(crate) fn list_findings(self) -> Vec<Finding> {
         let (run, _) = self.execute(None, &|_, _, _| {});
         run.findings
     }
 
     /// Lints the new revision of a change that has been simulated.
-    pub(crate) fn run_with_decisions(self, decisions: DecisionLookup<'_>) -> (LintRun, Conditions) {
+    pub(crate) fn run_with_decisions(
+        self,
+        decisions: DecisionLookup<'_>,
+    ) -> (LintOutcome, Conditions) {
         self.execute(Some(decisions), &|_, _, _| {})
     }
 
@@ -120,7 +122,7 @@ impl<'a> LintRequest<'a> {
         self,
         decisions: Option<DecisionLookup<'_>>,
         revise: Revise<'_>,
-    ) -> (LintRun, Conditions) {
+    ) -> (LintOutcome, Conditions) {
         let relint: Relint<'_> =
             &|sources, edited| self.lint_edited(sources, edited, decisions, revise);
         self.decode(decisions, revise, |pipeline| {
@@ -139,7 +141,7 @@ impl<'a> LintRequest<'a> {
         edited: &[FileId],
         decisions: Option<DecisionLookup<'_>>,
         revise: Revise<'_>,
-    ) -> Vec<Reported> {
+    ) -> Vec<Finding> {
         let inputs = Vec::from_iter(edited.iter().map(|&file| InputFile { file, fault: None }));
         let mut parsed = parse_files(sources, &inputs);
         for old in self.input {
@@ -226,7 +228,7 @@ impl<'a> LintRequest<'a> {
         })
     }
 
-    fn check_neighbors(self, input: &Landscape<'_>, findings: &mut Vec<Reported>) {
+    fn check_neighbors(self, input: &Landscape<'_>, findings: &mut Vec<Finding>) {
         if let Some(neighbors) = self.neighbors {
             return self.check_against(neighbors, input, findings);
         }
@@ -243,7 +245,7 @@ impl<'a> LintRequest<'a> {
         self,
         neighbors: &Neighbors<'_>,
         input: &Landscape<'_>,
-        findings: &mut Vec<Reported>,
+        findings: &mut Vec<Finding>,
     ) {
         if self.settings.operation != Operation::Create {
             findings.retain(|finding| !is_refuted_by_export(finding, neighbors));
@@ -262,7 +264,7 @@ impl<'a> LintRequest<'a> {
 pub(crate) fn lint_snapshot(
     snapshot: &Snapshot<'_>,
     settings: &Settings,
-    revise: impl FnOnce(&mut Vec<Reported>),
+    revise: impl FnOnce(&mut Vec<Finding>),
 ) -> LintOutcome {
     let sources = snapshot.sources;
     let request =
@@ -279,10 +281,10 @@ pub(crate) fn lint_snapshot(
         progress: None,
         revise: &|_| {},
     };
-    let extend = |findings: &mut Vec<Reported>| {
+    let extend = |findings: &mut Vec<Finding>| {
         revise(findings);
         findings.retain(|finding| !sources.get(finding.place.file).is_stored());
     };
     let (run, _) = pipeline.run(extend, Some(relint), &SearchBudget::default());
-    run.into_outcome()
+    run
 }

@@ -17,10 +17,9 @@ use crate::analysis::resolution::effective_profile::{
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::{Deployment, Operation, Settings};
-use crate::base::finding::Stage;
+use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::gardener::maintenance::{Maintenance, PlanCache};
 use crate::gardener::shoot::{
     self, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
@@ -165,7 +164,7 @@ pub(super) fn lint_shoot<'a>(
     profiles: ShootLintContext<'a>,
     settings: &'a Settings,
     (deployment, undecodable): (&Deployment, &RejectedFields),
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     // Fields that look missing may follow the syntax error.
     if item.document.incomplete {
@@ -269,7 +268,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     view: &ShootView<'v>,
     stored: Option<(&'a DecodedObject<'a>, &Shoot<'a>)>,
     profiles: ShootLintContext<'a>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let ProfileLookup::Unread { rest: Some((effective, catalog)), .. } = view.profile else {
         return;
@@ -293,7 +292,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
         planned: None,
         ..*view
     };
-    let key = |finding: &Reported| (finding.field.clone(), finding.error_type);
+    let key = |finding: &Finding| (finding.field.clone(), finding.error_type);
     let reported: HashSet<_> = findings.iter().map(key).collect();
     findings.extend(
         errors_to_findings(&view).into_iter().filter(|finding| !reported.contains(&key(finding))),
@@ -301,7 +300,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.
-fn errors_to_findings(view: &ShootView<'_>) -> Vec<Reported> {
+fn errors_to_findings(view: &ShootView<'_>) -> Vec<Finding> {
     let admitted = view.judged;
     report_errors(view, &admitted.mutation)
         .into_iter()
@@ -309,11 +308,11 @@ fn errors_to_findings(view: &ShootView<'_>) -> Vec<Reported> {
         .chain(report_errors(view, &admitted.statics))
         .chain(report_errors(view, &admitted.admission))
         .chain(report_errors(view, view.of_extension))
-        .chain(report_errors(view, &admitted.afterwards).into_iter().map(Reported::deferred))
+        .chain(report_errors(view, &admitted.afterwards).into_iter().map(Finding::deferred))
         .collect()
 }
 
-fn report_errors<'a>(view: &ShootView<'a>, errors: &'a [ShootError<'a>]) -> Vec<Reported> {
+fn report_errors<'a>(view: &ShootView<'a>, errors: &'a [ShootError<'a>]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for error in errors {
         if let Some((rule, report)) = shoot_errors::report_error(view, error) {

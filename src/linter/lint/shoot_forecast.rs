@@ -4,10 +4,9 @@
 use crate::analysis::forecast::{ForecastSubject, Forecaster, UpdateSimulator};
 use crate::analysis::messages::quoted;
 use crate::analysis::messages::rejections::describe_rejection;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
-use crate::base::reported::Reported;
 use crate::gardener::maintenance::SimulatedWindow;
 use crate::gardener::shoot::{ImageLookupCache, Rejection, RejectionCause, TypeName};
 use crate::linter::rules::shoot::view::ProfileLookup;
@@ -20,7 +19,7 @@ pub(super) fn add_forecast_warnings<'a>(
     view: &ShootView<'a>,
     images: Option<&ImageLookupCache<'a, 'a>>,
     is_rejected: bool,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let (ProfileLookup::Known(profile, catalog), Some(maintenance), Some(planned)) =
         (view.profile, view.maintenance, &view.planned)
@@ -38,7 +37,7 @@ pub(super) fn add_forecast_warnings<'a>(
         return;
     }
     // A manifest's own errors already cover this. Those of a Shoot from `--stored` are not shown.
-    let is_reported = |finding: &Reported| {
+    let is_reported = |finding: &Finding| {
         finding.severity == Severity::Error
             && matches!(finding.origin, Origin::Admission | Origin::Provider)
     };

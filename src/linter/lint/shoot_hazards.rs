@@ -1,8 +1,7 @@
 //! Converts the harmful settings that the API server accepts into findings.
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Severity;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Severity};
 use crate::gardener::shoot::validation::Hazard;
 use crate::linter::rules::shoot::hazards::hazard_rule;
 use crate::linter::rules::shoot::violations::report_violation_as;
@@ -11,12 +10,12 @@ use crate::linter::rules::shoot::violations::report_violation_as;
 pub(super) fn add_hazards(
     item: &DecodedObject<'_>,
     hazards: &[Hazard],
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     for Hazard { kind, warning } in hazards {
         let mut shoot_findings =
             findings.iter().rev().take_while(|finding| finding.subject == *item.subject());
-        let is_rejection = |finding: &Reported| {
+        let is_rejection = |finding: &Finding| {
             finding.severity == Severity::Error
                 && (finding.place.span == warning.span || finding.field == warning.manifest_path)
         };

@@ -3,8 +3,7 @@
 use super::relative_path;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Deployment;
-use crate::base::finding::{Origin, Severity, Stage};
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Origin, Severity, Stage};
 use crate::gardener::shoot::validation::{ValidationOutcome, ValidationPhase};
 use crate::linter::rules::shoot::violations::report_violation;
 use crate::linter::rules::{self, ShootView};
@@ -25,7 +24,7 @@ pub(super) fn add_violations(
     old: Option<&DecodedObject<'_>>,
     outcome: &ValidationOutcome,
     deployment: &Deployment,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let item = view.item;
     if outcome.violations.is_empty() {
@@ -43,7 +42,7 @@ pub(super) fn add_violations(
     }
     // The server returns warnings only for a Shoot that passes static validation.
     // An error about an unknown value is dropped later.
-    let is_certain = |finding: &&Reported| !item.unread.hides(&relative_path(&finding.field, item));
+    let is_certain = |finding: &&Finding| !item.unread.hides(&relative_path(&finding.field, item));
     let is_invalid = item.unread.is_empty() && !view.judged.mutation.is_empty()
         || outcome.violations.iter().any(|violation| violation.phase == ValidationPhase::Static)
         || findings.iter().filter(is_certain).any(|finding| {

@@ -5,19 +5,15 @@ use std::collections::HashSet;
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::parse_files;
 use crate::base::config::{Operation, Settings};
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintRequest, take_upgrade_findings};
 use crate::linter::rules::shoot::cannot_be_updated;
 use crate::linter::rules::shoot::upgrade_blocker;
 
 /// Returns all findings about the stored Shoots among `files`.
-fn lint_stored_shoots(
-    sources: &Sources,
-    files: &[InputFile],
-    settings: &Settings,
-) -> Vec<Reported> {
+fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Settings) -> Vec<Finding> {
     let (shoots, others): (Vec<InputFile>, Vec<InputFile>) =
         files.iter().partition(|input| sources.get(input.file).has_stored_shoots());
     if shoots.is_empty() {
@@ -45,7 +41,7 @@ pub(crate) fn find_stored_upgrade_blockers(
     sources: &Sources,
     files: &[InputFile],
     settings: &Settings,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let has_target = sources.deployment().target_kubernetes.is_some();
     let mut findings = lint_stored_shoots(sources, files, settings);
     findings.retain(|finding| {
@@ -60,16 +56,16 @@ pub(crate) fn find_stored_release_findings(
     before: (&Sources, &Settings),
     after: (&Sources, &Settings),
     files: &[InputFile],
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let [existing, mut findings] =
         [before, after].map(|(sources, settings)| lint_stored_shoots(sources, files, settings));
     take_upgrade_findings(&existing, &mut findings, after.0.deployment())
 }
 
 /// Adds findings about stored Shoots, except those that their manifests have too.
-pub(crate) fn add_stored_findings(findings: &mut Vec<Reported>, mut stored: Vec<Reported>) {
+pub(crate) fn add_stored_findings(findings: &mut Vec<Finding>, mut stored: Vec<Finding>) {
     let key =
-        |finding: &Reported| (finding.rule, finding.subject.qualified(), finding.field.clone());
+        |finding: &Finding| (finding.rule, finding.subject.qualified(), finding.field.clone());
     let reported: HashSet<_> = findings.iter().map(key).collect();
     stored.retain(|finding| !reported.contains(&key(finding)));
     findings.append(&mut stored);

@@ -12,7 +12,7 @@ const SEE_LINT: &str = "run `cpcap lint` for details";
 
 /// Says what cannot be determined, where, and what to do about it.
 #[must_use]
-pub fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) -> String {
+pub(crate) fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) -> String {
     match uncertainty {
         Uncertainty::UnreadableDocument(place) => {
             format!("{}: cannot parse this document; {SEE_LINT}", sources.place_of(*place))

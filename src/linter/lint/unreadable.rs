@@ -5,12 +5,11 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::analysis::uses::required_fields::unreadable_reference;
-use crate::base::finding::Origin;
+use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::gardener::hardware::Size;
-use crate::linter::rules::{self, Evidence, Rule, RuleScope, RuleSpec};
+use crate::linter::rules::{self, Evidence, Rule, RuleScope};
 
 /// The unreadable fields of an object, its parent and its stored revision.
 #[derive(Clone, Copy)]
@@ -27,11 +26,11 @@ pub(super) struct UnreadableParts<'a> {
 
 /// Whether a finding holds for every value of its field. Shoot validation skips the checks of these
 /// rules that read an unknown value.
-pub(super) fn is_about_presence(finding: &Reported, item: &DecodedObject<'_>) -> bool {
+pub(super) fn is_about_presence(finding: &Finding, item: &DecodedObject<'_>) -> bool {
     if item.unread.is_empty() || !item.document.readable() {
         return false;
     }
-    match rules::find_spec(finding.rule).map(|spec| spec.evidence) {
+    match rules::find(finding.rule).map(|spec| spec.evidence) {
         Some(Evidence::Presence) => true,
         Some(Evidence::PresenceInVersion) => !item.unread.hides(&"spec.kubernetes.version".into()),
         _ => false,
@@ -47,7 +46,7 @@ impl UnreadableParts<'_> {
     }
 
     /// Drops the findings that an unreadable value could invalidate.
-    pub(super) fn retain_certain(self, findings: &mut Vec<Reported>) {
+    pub(super) fn retain_certain(self, findings: &mut Vec<Finding>) {
         if !self.is_empty() {
             findings.retain(|finding| finding.origin == Origin::Decode || self.is_certain(finding));
         }
@@ -67,11 +66,11 @@ impl UnreadableParts<'_> {
         }
     }
 
-    fn is_certain(self, finding: &Reported) -> bool {
-        let Some(spec) = rules::find_spec(finding.rule) else {
+    fn is_certain(self, finding: &Finding) -> bool {
+        let Some(rule) = rules::find(finding.rule) else {
             return true;
         };
-        let &RuleSpec { released: rule, evidence, .. } = spec;
+        let evidence = rule.evidence;
         if is_about_presence(finding, self.item) {
             return true;
         }
@@ -99,7 +98,7 @@ impl UnreadableParts<'_> {
         // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
         let is_tracked = self.item.object.kind == ObjectKind::Shoot
             && finding.needs == std::slice::from_ref(&finding.field);
-        rule.scope == RuleScope::Part || is_tracked || !self.hides_dependencies(spec, &path)
+        rule.scope == RuleScope::Part || is_tracked || !self.hides_dependencies(rule, &path)
     }
 
     /// Whether the field that a rule compares with the stored object is unreadable.
@@ -116,10 +115,10 @@ impl UnreadableParts<'_> {
     }
 
     /// Whether another field that a rule reads for its finding at `path` is unreadable.
-    fn hides_dependencies(self, spec: &RuleSpec, path: &FieldPath) -> bool {
+    fn hides_dependencies(self, rule: &Rule, path: &FieldPath) -> bool {
         let is_hidden = |unread: &UnreadableFields| {
-            unread.hides_any(spec.released.reads.paths(path))
-                && !unread.hides_only(|field| is_ignored_size(spec, field))
+            unread.hides_any(rule.reads.paths(path))
+                && !unread.hides_only(|field| is_ignored_size(rule, field))
         };
         is_hidden(self.own)
             || self.parent.is_some_and(is_hidden)
@@ -133,9 +132,9 @@ impl UnreadableParts<'_> {
 }
 
 /// Whether `path` is a size of a machine type that the rule does not read.
-fn is_ignored_size(spec: &RuleSpec, path: &FieldPath) -> bool {
+fn is_ignored_size(rule: &Rule, path: &FieldPath) -> bool {
     let Some([_, field]) = path.after(["spec", "machineTypes"]) else {
         return false;
     };
-    Size::ALL.iter().any(|size| field.name() == Some(size.field()) && !spec.sizes.contains(size))
+    Size::ALL.iter().any(|size| field.name() == Some(size.field()) && !rule.sizes.contains(size))
 }

@@ -6,7 +6,7 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::linter::suppress::set_anchors;
+use crate::linter::suppress::anchor_findings;
 
 use super::{LintOutcome, LintRequest};
 
@@ -24,7 +24,7 @@ pub(crate) fn lint_as_update(
         files.iter().partition(|file| is_replaced(file.file));
     let mut outcome = LintRequest::new(sources, new, &others, &settings).updating(&old).run();
     let files = new.iter().chain(&others).chain(&old);
-    set_anchors(&mut outcome.findings, files.copied());
+    anchor_findings(&mut outcome.findings, files.copied());
     outcome
 }
 

@@ -3,17 +3,17 @@
 use std::collections::HashSet;
 
 use crate::base::config::Deployment;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 
 /// Removes and returns the findings that the same files did not have `before` moving to `target`.
 pub(crate) fn take_upgrade_findings(
-    before: &[Reported],
-    after: &mut Vec<Reported>,
+    before: &[Finding],
+    after: &mut Vec<Finding>,
     target: &Deployment,
-) -> Vec<Reported> {
-    let key = |finding: &Reported| (finding.rule, finding.place, finding.field.clone());
+) -> Vec<Finding> {
+    let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
     let existing: HashSet<_> = before.iter().map(key).collect();
-    let mut caused: Vec<Reported> =
+    let mut caused: Vec<Finding> =
         after.extract_if(.., |finding| !existing.contains(&key(finding))).collect();
     let cause = if target.previous_release.is_some() {
         format!("after the switch to {}", target.release)

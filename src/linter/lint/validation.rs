@@ -16,8 +16,7 @@ use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::Severity;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Severity};
 use crate::base::source::FileId;
 use crate::base::threads;
 use crate::base::yaml::YamlDocument;
@@ -37,7 +36,7 @@ pub(crate) fn validate_objects<'a>(
     pairs: &StoredObjects<'a>,
     projects: &ProjectNames<'_>,
     settings: &Settings,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     check_snapshot(snapshot, stored, pairs, projects, None, settings, None).findings
 }
 
@@ -204,7 +203,7 @@ fn lint_documents(
     landscape: &Landscape<'_>,
     is_rendered: impl Fn(FileId, &YamlDocument<'_>) -> bool,
     settings: &Settings,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     for file in landscape.files() {
         run_document_rules(file, &mut findings);
@@ -243,19 +242,19 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
 fn add_conditions<'a>(
     item: &'a DecodedObject<'a>,
     decision: ObjectDecision,
-    findings: &[Reported],
+    findings: &[Finding],
     run: LintContext<'a>,
     conditions: &mut Conditions,
 ) {
     let on_update = LazyCell::new(|| {
         let mut findings = Vec::new();
         lint_object(item, Some(item), run, &mut findings);
-        findings.retain(|finding| decisions::is_rejection(finding));
+        findings.retain(decisions::is_rejection);
         findings
     });
     for rejection in findings.iter().filter(|finding| decisions::is_rejection(finding)) {
         let is_same =
-            |other: &Reported| other.rule == rejection.rule && other.place == rejection.place;
+            |other: &Finding| other.rule == rejection.rule && other.place == rejection.place;
         if let Some(condition) =
             decision.find_condition(item, rejection, || on_update.iter().any(is_same))
         {
@@ -267,9 +266,9 @@ fn add_conditions<'a>(
 /// Returns the warnings that a Shoot gets in addition to the `known` ones if it is created.
 fn find_creation_warnings<'a>(
     item: &'a DecodedObject<'a>,
-    known: &[Reported],
+    known: &[Finding],
     run: LintContext<'a>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut warnings = Vec::new();
     lint_object(item, None, LintContext { settings: run.creation_settings, ..run }, &mut warnings);
     warnings.retain(|warning| {

@@ -3,9 +3,8 @@
 use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Severity, SubjectId};
+use crate::base::finding::{Finding, Severity, SubjectId};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::source::FileId;
 
 /// The verdict for an object, based on default severities and before any filtering or suppression.
@@ -66,7 +65,7 @@ pub struct LintVerdicts {
 impl LintVerdicts {
     /// The verdict for an object, which may come from a separate decoding of the same files.
     #[must_use]
-    pub fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
+    pub(crate) fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
         let is_same = |verdict: &&LintVerdict| {
             (verdict.file, verdict.document, &verdict.path) == item.object_id()
         };
@@ -88,7 +87,7 @@ pub(super) struct FindingTracker {
 
 impl FindingTracker {
     /// Starts tracking. Pass `None` to disable the tracker.
-    pub(crate) fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Reported]) -> Self {
+    pub(crate) fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Finding]) -> Self {
         let mut new = Self {
             is_enabled: items.is_some(),
             verdicts: LintVerdicts::default(),
@@ -126,7 +125,7 @@ impl FindingTracker {
         new
     }
 
-    fn find_object(&self, finding: &Reported) -> Option<usize> {
+    fn find_object(&self, finding: &Finding) -> Option<usize> {
         if let Some(&index) = self.by_subject.get(&finding.subject_id()) {
             return Some(index);
         }
@@ -137,7 +136,7 @@ impl FindingTracker {
         *self.by_document.get(&(finding.place.file, subject.document))?
     }
 
-    fn count(&self, findings: &[Reported]) -> (Vec<usize>, usize) {
+    fn count(&self, findings: &[Finding]) -> (Vec<usize>, usize) {
         let mut counts = vec![0; self.verdicts.of_objects.len()];
         let mut others = 0;
         for finding in findings {
@@ -150,7 +149,7 @@ impl FindingTracker {
     }
 
     /// Records the findings that a filter removed.
-    pub(crate) fn record_filter(&mut self, findings: &[Reported], reason: FilterReason) {
+    pub(crate) fn record_filter(&mut self, findings: &[Finding], reason: FilterReason) {
         if !self.is_enabled {
             return;
         }
@@ -168,14 +167,14 @@ impl FindingTracker {
     }
 
     /// Recounts after an internal step, without recording anything as filtered out.
-    pub(crate) fn recount(&mut self, findings: &[Reported]) {
+    pub(crate) fn recount(&mut self, findings: &[Finding]) {
         if self.is_enabled {
             self.remaining = self.count(findings);
         }
     }
 
     /// Links the remaining findings to their objects and returns the verdicts.
-    pub(crate) fn finish(mut self, findings: &[Reported]) -> LintVerdicts {
+    pub(crate) fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
         for (position, finding) in findings.iter().enumerate() {
             if let Some(index) = self.find_object(finding) {
                 self.verdicts.of_objects[index].findings.push(position);

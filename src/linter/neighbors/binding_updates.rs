@@ -7,9 +7,8 @@ use crate::analysis::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, SECRET_BINDING, literal,
 };
 use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::ErrorType;
+use crate::base::finding::{ErrorType, Finding};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::{immutable_binding, replaced_credentials};
@@ -17,7 +16,7 @@ use crate::linter::rules::change::{immutable_binding, replaced_credentials};
 const PROVIDER: &str = "provider";
 const QUOTAS: &str = "quotas";
 
-pub(super) fn check_binding_edits(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_binding_edits(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let kinds = [CREDENTIALS_BINDING, SECRET_BINDING];
     for &binding in kinds.iter().flat_map(|kind| neighbors.manifests.of_kind(kind)) {
@@ -96,7 +95,7 @@ fn describe_immutable_field(
         .help("keep the binding, add a CredentialsBinding with the new values, and switch the Shoots to it")
 }
 
-pub(super) fn check_binding_moves(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_binding_moves(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let indexes = [&neighbors.manifests, &neighbors.stored];
     if indexes.iter().all(|index| index.of_kind(CREDENTIALS_BINDING).is_empty()) {

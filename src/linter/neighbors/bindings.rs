@@ -7,8 +7,7 @@ use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::ObjectIndex;
 use crate::analysis::neighbors::object::{InputObject, literal};
 use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::Origin;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Origin};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::other_provider_type::RULE;
 
@@ -45,7 +44,7 @@ fn find_mismatch<'a>(
     Some(Mismatch { binding, binding_type, shoot_type, is_in_binding })
 }
 
-pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     for reference in [ShootReference::CREDENTIALS_BINDING, ShootReference::SECRET_BINDING] {
         let has_bindings = |index: &ObjectIndex<'_>| {

@@ -8,8 +8,8 @@ use crate::analysis::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, SECRET, WORKLOAD_IDENTITY, has_placeholder, literal,
 };
 use crate::analysis::neighbors::references::ShootReference;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
-use crate::base::reported::Reported;
 use crate::base::source::Span;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::invalid_credentials_ref::RULE;
@@ -31,7 +31,7 @@ enum Defect {
 }
 
 /// Checks the bindings that a change adds, and those that a Shoot starts to use.
-pub(super) fn check_credentials_refs(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_credentials_refs(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let mut reported = HashSet::new();
     let mut has_defects = false;

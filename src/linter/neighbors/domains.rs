@@ -7,11 +7,10 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::object::{InputObject, SHOOT, literal};
 use crate::analysis::resolution::projects::read_project_name;
-use crate::base::finding::{ErrorType, Origin, Severity};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::gardener::shoot::unmanaged;
 use crate::linter::rules::FindingBuilder;
@@ -26,7 +25,7 @@ fn parent_domains(domain: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Reports each Shoot whose domain overlaps that of an older Shoot, or of an earlier manifest.
-pub(super) fn check_domains(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_domains(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     // The positions of the undecided Shoots, by their domain and by its parents.
     let mut by_domain: HashMap<&str, Vec<usize>> = HashMap::new();
@@ -84,7 +83,7 @@ fn report_overlap<'a>(
     check: NeighborCheck<'_, 'a>,
     item: &'a DecodedObject<'a>,
     owner: InputObject<'a>,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let neighbors = check.neighbors;
     let shoot = InputObject::from(item);
@@ -166,7 +165,7 @@ fn find_default_domain<'a>(
 }
 
 /// Reports the Shoots that get a primary DNS provider although they have a default domain.
-pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mut Vec<Reported>) {
+pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let mut default_domains: Option<HashSet<&str>> = None;
     for item in check.shoots {

@@ -12,7 +12,7 @@ use crate::analysis::neighbors::references::{
     ExtensionType, INFRASTRUCTURE, NETWORK, OPERATING_SYSTEM, is_registration,
     list_registered_types, list_required_types,
 };
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unregistered_type::RULE;
 
@@ -49,7 +49,7 @@ fn list_all_types<'a>(neighbors: &Neighbors<'a>) -> Option<Vec<ExtensionType<'a>
     Some(types)
 }
 
-pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let Some(types) = list_all_types(neighbors) else {
         return;

@@ -4,14 +4,14 @@ use super::NeighborCheck;
 use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::object::InputObject;
 use crate::analysis::neighbors::references::{ReferenceTarget, list_targets};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unhashed_reference::RULE;
 
 const HASH_LENGTH: usize = 10;
 const HASH_ALPHABET: &str = "2456789bcdfghkmt";
 
-pub(super) fn check_generated_names(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_generated_names(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     // The API server looks for the object only in some requests.
     if !check.covers(false) {

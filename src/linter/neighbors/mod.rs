@@ -16,8 +16,8 @@ use std::collections::HashSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::linter::rules::{FindingBuilder, Rule};
 
@@ -35,7 +35,7 @@ pub(crate) fn check_neighbors<'a>(
     objects: impl Iterator<Item = &'a DecodedObject<'a>>,
     neighbors: &Neighbors<'a>,
     scope: NeighborScope<'_>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let is_checked = |item: &&DecodedObject<'_>| {
         item.object.kind == ObjectKind::Shoot
             && item.document.readable()
@@ -93,7 +93,7 @@ fn report_in(
     object: InputObject<'_>,
     rule: &'static Rule,
     report: FindingBuilder,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     rule.text_reporter(object.file, &object.subject(), &object.prefix(), out).report(report);
 }

@@ -6,9 +6,9 @@ use super::{NeighborCheck, NeighborScope};
 use crate::analysis::messages::{group_by_key, quoted};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::{InputObject, literal};
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
 use crate::gardener::cidr::Cidr;
@@ -143,7 +143,7 @@ impl<'a> ClaimedRange<'_, 'a> {
 }
 
 /// Reports each Shoot whose ranges overlap those of an older Shoot, or of an earlier manifest.
-pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     if check.shoots.is_empty() || matches!(check.scope, NeighborScope::Change) {
         return;
     }

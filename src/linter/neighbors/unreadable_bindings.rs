@@ -6,15 +6,15 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::bindings::UnreadableBinding;
 use crate::analysis::neighbors::object::InputObject;
 use crate::analysis::neighbors::references::ShootReference;
+use crate::base::finding::Finding;
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unreadable_binding::RULE;
 
 const CREDENTIALS: ShootReference = ShootReference::CREDENTIALS_BINDING;
 const SECRET: ShootReference = ShootReference::SECRET_BINDING;
 
-pub(super) fn check_unreadable_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_unreadable_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let NeighborScope::Files(linted) = check.scope else { return };
     let neighbors = check.neighbors;
     let indexes = [&neighbors.manifests, &neighbors.stored].into_iter().chain(&neighbors.base);

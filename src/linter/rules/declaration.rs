@@ -42,12 +42,10 @@ macro_rules! rule {
         $(sizes: [$($size:ident),*],)?
     ) => {
         #[doc = $summary]
-        #[allow(unreachable_pub, reason = "released where the rule's module is public")]
-        pub static RULE: $crate::linter::rules::Rule = {
+        pub(crate) static RULE: $crate::linter::rules::Rule = {
             #[allow(unused_imports)]
             use $crate::linter::rules::{
-                FieldDependencies::*,
-                RuleCheck::{Fault as ShootError, ProviderFault as ProviderError, *},
+                Evidence, FieldDependencies::*, Invalidation, RuleCheck::*, RuleImplication, RuleRole,
                 RuleScope,
             };
             $crate::linter::rules::Rule {
@@ -60,20 +58,14 @@ macro_rules! rule {
                 reads: first_of!($($reads,)? super::READS),
                 docs: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/rules/", $name, ".md")),
                 check: $check,
-            }
-        };
-
-        pub(super) static SPEC: $crate::linter::rules::RuleSpec = {
-            #[allow(unused_imports)]
-            use $crate::base::{
-                coverage::CoverageGap::*,
-                diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
-            };
-            #[allow(unused_imports)]
-            use $crate::linter::rules::{Evidence, Invalidation, RuleImplication, RuleRole};
-            $crate::linter::rules::RuleSpec {
-                released: &RULE,
-                verdict: verdict!($severity $(, $verdict)?),
+                verdict: {
+                    #[allow(unused_imports)]
+                    use $crate::base::{
+                        coverage::CoverageGap::*,
+                        diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
+                    };
+                    verdict!($severity $(, $verdict)?)
+                },
                 invalidates: first_of!($(Invalidation::$invalidates,)? Invalidation::Entry),
                 implication: first_of!($(RuleImplication::$implication,)? RuleImplication::ByStage),
                 role: first_of!($(Some(RuleRole::$role),)? None),
@@ -111,9 +103,7 @@ macro_rules! rules {
             &[$($crate::gardener::hardware::Size::$size),*];
 
         /// The group's rules, in listing order.
-        pub static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
-
-        pub(super) static SPECS: &[&$crate::linter::rules::RuleSpec] = &[$(&$module::SPEC),*];
+        pub(crate) static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
     };
 }
 

@@ -29,7 +29,7 @@ pub enum FieldDependencies {
 impl FieldDependencies {
     /// Returns the paths on which a finding at `reported` depends.
     #[must_use]
-    pub fn paths(self, reported: &FieldPath) -> Vec<FieldPath> {
+    pub(crate) fn paths(self, reported: &FieldPath) -> Vec<FieldPath> {
         let section = enclosing_section(reported);
         let pool_fields = |fields: &[&str]| -> Vec<FieldPath> {
             if !is_in_pool(reported) {

@@ -6,7 +6,6 @@ use std::borrow::Cow;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::secrets::{
     FileKind, HIDDEN, LocatedValue, Secrecy, ValueContext, find_unknown_values, hide_logins,
 };
@@ -14,27 +13,17 @@ use crate::base::source::{KnownSecrets, Span};
 
 /// A list of findings that accepts none without masking it.
 #[derive(Debug)]
-pub(super) struct FindingSink<'a>(Destination<'a>);
-
-#[derive(Debug)]
-enum Destination<'a> {
-    Reported(&'a mut Vec<Reported>),
-    Released(&'a mut Vec<Finding>),
-}
+pub(super) struct FindingSink<'a>(&'a mut Vec<Finding>);
 
 impl<'a> FindingSink<'a> {
-    pub(super) fn new(findings: &'a mut Vec<Reported>) -> Self {
-        Self(Destination::Reported(findings))
-    }
-
-    pub(super) fn for_library(findings: &'a mut Vec<Finding>) -> Self {
-        Self(Destination::Released(findings))
+    pub(super) fn new(findings: &'a mut Vec<Finding>) -> Self {
+        Self(findings)
     }
 
     /// `item` is the object of the finding, if it could be decoded. `summary` describes its rule.
     pub(super) fn push(
         &mut self,
-        mut finding: Reported,
+        mut finding: Finding,
         item: Option<&DecodedObject<'_>>,
         summary: &str,
     ) {
@@ -44,14 +33,11 @@ impl<'a> FindingSink<'a> {
         if let Some(item) = item {
             hide_known_secrets(&mut finding, &item.document.tree.known_secrets);
         }
-        match &mut self.0 {
-            Destination::Reported(findings) => findings.push(finding),
-            Destination::Released(findings) => findings.push(finding.into_finding()),
-        }
+        self.0.push(finding);
     }
 }
 
-fn hide_finding_logins(finding: &mut Reported) {
+fn hide_finding_logins(finding: &mut Finding) {
     let hide = |text: &mut String| {
         if let Cow::Owned(hidden) = hide_logins(text) {
             *text = hidden;
@@ -67,7 +53,7 @@ fn hide_finding_logins(finding: &mut Reported) {
 }
 
 /// A message can quote other values than the one that it marks.
-fn hide_known_secrets(finding: &mut Reported, secrets: &KnownSecrets) {
+fn hide_known_secrets(finding: &mut Finding, secrets: &KnownSecrets) {
     if secrets.is_empty() {
         return;
     }
@@ -93,7 +79,7 @@ fn quotes_unknown_value(quoted: &str, item: &DecodedObject<'_>, span: Span) -> b
 }
 
 /// Words a finding about a secret without its value.
-fn hide_secret_value(finding: &mut Reported, item: Option<&DecodedObject<'_>>, summary: &str) {
+fn hide_secret_value(finding: &mut Finding, item: Option<&DecodedObject<'_>>, summary: &str) {
     let located = item.and_then(|item| LocatedValue::at(&item.document.tree, finding.place.span));
     // A value of the parent, or one that an apply keeps from the stored object, has only its path.
     if (located.is_none() || finding.place.span.is_empty())
@@ -126,7 +112,7 @@ fn hide_secret_value(finding: &mut Reported, item: Option<&DecodedObject<'_>>, s
     }
 }
 
-fn reword_without_value(finding: &mut Reported, summary: &str) {
+fn reword_without_value(finding: &mut Finding, summary: &str) {
     let mut letters = summary.trim_end_matches('.').chars();
     let clause: String =
         letters.next().into_iter().flat_map(char::to_lowercase).chain(letters).collect();

@@ -4,34 +4,34 @@
 #[macro_use]
 mod declaration;
 
-pub mod capability;
+pub(crate) mod capability;
 
-pub mod change;
-pub mod cloudprofile;
-pub mod design;
-pub mod lifecycle;
+pub(crate) mod change;
+pub(crate) mod cloudprofile;
+pub(crate) mod design;
+pub(crate) mod lifecycle;
 mod lookalike;
-pub mod metadata;
-pub mod namespaced;
+pub(crate) mod metadata;
+pub(crate) mod namespaced;
 pub(crate) mod older_releases;
-pub mod provider;
-pub mod schema;
-pub mod selection;
-pub mod shoot;
-pub mod shoot_errors;
-pub mod size;
-pub mod suggestions;
-pub mod suppression;
-pub mod yaml;
+pub(crate) mod provider;
+pub(crate) mod schema;
+pub(crate) mod selection;
+pub(crate) mod shoot;
+pub(crate) mod shoot_errors;
+pub(crate) mod size;
+pub(crate) mod suggestions;
+pub(crate) mod suppression;
+pub(crate) mod yaml;
 
 mod dependencies;
 mod edit;
 mod finding_sink;
 mod in_use;
+mod meaning;
 mod name;
 mod paths;
 mod report;
-mod spec;
 mod walk;
 
 use std::collections::{BTreeSet, HashMap};
@@ -52,25 +52,26 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::time::Time;
 use crate::base::release::GardenerRelease;
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Source, Span};
 use crate::base::yaml::YamlDocument;
 use crate::gardener::capability::Vocabulary;
+use crate::gardener::hardware::Size;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::ProviderConfigSection as ProviderPart;
 use crate::linter::rules::finding_sink::FindingSink;
 use crate::linter::suppress::Suppression;
 
-pub use dependencies::FieldDependencies;
-pub use namespaced::admission::AdmissionView;
-pub use namespaced::view::NamespacedView;
+pub(crate) use dependencies::FieldDependencies;
+pub(crate) use meaning::{Evidence, Invalidation, RuleImplication};
+pub(crate) use namespaced::admission::AdmissionView;
+pub(crate) use namespaced::view::NamespacedView;
 pub use provider::view::ProviderConfigView;
 use report::FindingTarget;
-pub use report::{FindingBuilder, ParentContext, Reporter, WebhookMutation};
-pub use shoot::view::ShootView;
-pub(crate) use spec::{Evidence, Invalidation, RuleImplication, RuleSpec};
+pub use report::ParentContext;
+pub(crate) use report::{FindingBuilder, Reporter, WebhookMutation};
+pub(crate) use shoot::view::ShootView;
 
-/// A rule's metadata and check.
+/// A rule's metadata and check. The fields without a comment are described at `rule!`.
 #[derive(Debug)]
 pub struct Rule {
     /// `group/name`. Describes the problem, and is never reused for a different one.
@@ -84,15 +85,21 @@ pub struct Rule {
     pub since: &'static str,
     /// Whether the rule is reliable on a truncated object.
     pub scope: RuleScope,
-    /// The other fields that its findings depend on. Ignored for [`RuleScope::Part`].
+    /// The other fields that its findings depend on. Ignored for `RuleScope::Part`.
     pub reads: FieldDependencies,
     pub docs: &'static str,
     pub check: RuleCheck,
+    pub(crate) verdict: DiagnosticKind,
+    pub(crate) invalidates: Invalidation,
+    pub(crate) implication: RuleImplication,
+    role: Option<RuleRole>,
+    pub(crate) evidence: Evidence,
+    pub(crate) sizes: &'static [Size],
 }
 
 /// How commands other than `lint` treat a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RuleRole {
+pub(crate) enum RuleRole {
     /// Applies only to updates, and reports a forbidden change.
     Update,
     /// Applies only to updates, and reports the effects of a change.
@@ -144,15 +151,15 @@ pub enum RuleCheck {
     Namespaced(fn(&NamespacedView<'_>, &mut Reporter<'_>)),
     /// A NamespacedCloudProfile and its parent.
     Admission(fn(&AdmissionView<'_>, &mut Reporter<'_>)),
-    /// `ShootError` in `rule!`: an error in a Shoot, which [`shoot_errors::report_error`] or
+    /// An error in a Shoot, which `shoot_errors::report_error` or
     /// `shoot::violations` maps to its rule.
-    Fault,
+    ShootError,
     /// A Shoot and its admission result.
     Shoot(fn(&ShootView<'_>, &mut Reporter<'_>)),
     /// A profile handled by a provider extension, and its `providerConfig`.
     Provided(fn(&ProviderConfigView<'_>, &mut Reporter<'_>)),
-    /// `ProviderError` in `rule!`: an error that `provider::errors` maps to its rule.
-    ProviderFault,
+    /// An error that `provider::errors` maps to its rule.
+    ProviderError,
     /// A CloudProfile and the stored one that it replaces.
     ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),
     /// A profile update, and the removed entries that are still in use.
@@ -285,7 +292,7 @@ pub struct ProfileView<'a> {
 impl ProfileView<'_> {
     /// The path of the spec.
     #[must_use]
-    pub fn spec(&self) -> Path<'static> {
+    pub(crate) fn spec(&self) -> Path<'static> {
         self.part.root()
     }
 }
@@ -319,7 +326,7 @@ pub enum ImageAddition {
 impl ValidatedPart<'_> {
     /// The path of the validated spec.
     #[must_use]
-    pub const fn root(self) -> Path<'static> {
+    pub(crate) const fn root(self) -> Path<'static> {
         static STATUS: Path<'static> = Path::new("status");
         match self {
             Self::Merged => STATUS.field("cloudProfileSpec"),
@@ -329,19 +336,19 @@ impl ValidatedPart<'_> {
 
     /// Whether it is a profile that must be complete.
     #[must_use]
-    pub const fn is_whole(self) -> bool {
+    pub(crate) const fn is_whole(self) -> bool {
         matches!(self, Self::CloudProfile | Self::Merged)
     }
 
     /// Whether all lists are validated, rather than selected images only.
     #[must_use]
-    pub const fn has_all_lists(self) -> bool {
+    pub(crate) const fn has_all_lists(self) -> bool {
         !matches!(self, Self::Additions(_))
     }
 
     /// Whether the image entry itself is validated.
     #[must_use]
-    pub fn validates_image(self, index: usize) -> bool {
+    pub(crate) fn validates_image(self, index: usize) -> bool {
         match self {
             Self::Additions(additions) => additions.get(index) == Some(&ImageAddition::Image),
             _ => true,
@@ -350,7 +357,7 @@ impl ValidatedPart<'_> {
 
     /// Whether the image version rules apply to this version.
     #[must_use]
-    pub fn validates_version(self, image: usize, version: usize) -> bool {
+    pub(crate) fn validates_version(self, image: usize, version: usize) -> bool {
         match self {
             Self::Additions(additions) => match additions.get(image) {
                 Some(ImageAddition::Image) => true,
@@ -363,7 +370,7 @@ impl ValidatedPart<'_> {
 
     /// Whether the image must have versions, and the additional image version rules apply to them.
     #[must_use]
-    pub fn validates_additional(self, image: usize) -> bool {
+    pub(crate) fn validates_additional(self, image: usize) -> bool {
         self.is_whole() || matches!(self, Self::Additions(_)) && self.validates_image(image)
     }
 }
@@ -375,76 +382,60 @@ pub struct StoredProfile<'a> {
 }
 
 /// The rules of each group.
-static GROUPS: &[&[&RuleSpec]] = &[
-    yaml::SPECS,
-    schema::SPECS,
-    metadata::SPECS,
-    cloudprofile::SPECS,
-    capability::SPECS,
-    selection::SPECS,
-    lifecycle::SPECS,
-    namespaced::SPECS,
-    shoot::SPECS,
-    provider::SPECS,
-    change::SPECS,
-    design::SPECS,
-    size::SPECS,
-    suppression::SPECS,
+static GROUPS: &[&[&Rule]] = &[
+    yaml::RULES,
+    schema::RULES,
+    metadata::RULES,
+    cloudprofile::RULES,
+    capability::RULES,
+    selection::RULES,
+    lifecycle::RULES,
+    namespaced::RULES,
+    shoot::RULES,
+    provider::RULES,
+    change::RULES,
+    design::RULES,
+    size::RULES,
+    suppression::RULES,
 ];
-
-fn list_specs() -> impl Iterator<Item = &'static RuleSpec> {
-    GROUPS.iter().copied().flatten().copied()
-}
 
 /// All rules, by group and in the order in which they are listed.
 pub fn all() -> impl Iterator<Item = &'static Rule> {
-    list_specs().map(|spec| spec.released)
+    GROUPS.iter().copied().flatten().copied()
 }
 
 /// Returns the rules whose check satisfies `wanted`.
 #[must_use]
-pub fn by_check(wanted: fn(&RuleCheck) -> bool) -> Vec<&'static Rule> {
+pub(crate) fn by_check(wanted: fn(&RuleCheck) -> bool) -> Vec<&'static Rule> {
     all().filter(|rule| wanted(&rule.check)).collect()
 }
 
 /// Returns the rules with this role.
-pub fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
-    list_specs().filter(move |spec| spec.role() == Some(role)).map(|spec| spec.released)
+pub(crate) fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
+    all().filter(move |rule| rule.role() == Some(role))
 }
 
 /// Returns the role of the named rule, if it has one.
 #[must_use]
-pub fn role(name: &str) -> Option<RuleRole> {
-    find_spec(name)?.role()
+pub(crate) fn role(name: &str) -> Option<RuleRole> {
+    find(name)?.role()
 }
 
-/// Returns what the named rule declares. A finding that a command reports itself has no rule.
-pub(crate) fn find_spec(name: &str) -> Option<&'static RuleSpec> {
-    static BY_NAME: LazyLock<HashMap<&str, &RuleSpec>> =
-        LazyLock::new(|| list_specs().map(|spec| (spec.released.name, spec)).collect());
+/// Looks up a rule by name. A finding that a command reports itself has no rule.
+pub fn find(name: &str) -> Option<&'static Rule> {
+    static BY_NAME: LazyLock<HashMap<&str, &Rule>> =
+        LazyLock::new(|| all().map(|rule| (rule.name, rule)).collect());
     BY_NAME.get(name).copied()
 }
 
 /// Returns the `verdict` that the named rule declares. Any other name is that of a remark.
 pub(crate) fn find_diagnostic_kind(name: &str) -> DiagnosticKind {
-    find_spec(name).map_or(DiagnosticKind::Remark, |spec| spec.verdict)
+    find(name).map_or(DiagnosticKind::Remark, |rule| rule.verdict)
 }
 
 /// Returns what the named rule declares that its error `invalidates`.
 pub(crate) fn find_invalidation(name: &str) -> Invalidation {
-    find_spec(name).map_or(Invalidation::Entry, |spec| spec.invalidates)
-}
-
-/// Looks up a rule by name.
-#[must_use]
-pub fn find(name: &str) -> Option<&'static Rule> {
-    find_spec(name).map(|spec| spec.released)
-}
-
-/// The released name of [`FieldDependencies::paths`].
-#[must_use]
-pub fn beside(rule: &Rule, path: &FieldPath) -> Vec<FieldPath> {
-    rule.reads.paths(path)
+    find(name).map_or(Invalidation::Entry, |rule| rule.invalidates)
 }
 
 impl Rule {
@@ -471,13 +462,13 @@ impl Rule {
 
     /// Whether the rule can run on an object that may be truncated.
     #[must_use]
-    pub fn applies(&self, incomplete: bool) -> bool {
+    pub(crate) fn applies(&self, incomplete: bool) -> bool {
         !incomplete || self.scope == RuleScope::Part
     }
 
     /// Whether the rule applies only to updates.
     #[must_use]
-    pub fn needs_stored(&self) -> bool {
+    pub(crate) fn needs_stored(&self) -> bool {
         matches!(role(self.name), Some(RuleRole::Update | RuleRole::Change))
     }
 
@@ -485,7 +476,7 @@ impl Rule {
     /// stored objects that were not given.
     pub(crate) fn is_conclusive(&self, settings: &Settings, has_stored: bool) -> bool {
         let is_checked = match self.check {
-            RuleCheck::Provided(_) | RuleCheck::ProviderFault => {
+            RuleCheck::Provided(_) | RuleCheck::ProviderError => {
                 settings.provider_rules != ProviderRules::Off
             }
             RuleCheck::Used(_) | RuleCheck::Silence(_) | RuleCheck::Baseline(_) => false,
@@ -506,25 +497,7 @@ impl Rule {
             item.file,
             FindingTarget::Object(item),
             &item.object.prefix,
-            FindingSink::for_library(out),
-        )
-    }
-
-    /// Creates a reporter for findings about a file or document.
-    #[must_use]
-    pub fn reporter<'a>(
-        &'static self,
-        file: FileId,
-        subject: &'a Arc<Subject>,
-        prefix: &'a FieldPath,
-        out: &'a mut Vec<Finding>,
-    ) -> Reporter<'a> {
-        Reporter::new(
-            self,
-            file,
-            FindingTarget::Text(subject),
-            prefix,
-            FindingSink::for_library(out),
+            FindingSink::new(out),
         )
     }
 
@@ -532,7 +505,7 @@ impl Rule {
     pub(crate) fn object_reporter<'a>(
         &'static self,
         item: &'a DecodedObject<'_>,
-        out: &'a mut Vec<Reported>,
+        out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
         Reporter::new(
             self,
@@ -549,18 +522,8 @@ impl Rule {
         file: FileId,
         subject: &'a Arc<Subject>,
         prefix: &'a FieldPath,
-        out: &'a mut Vec<Reported>,
+        out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
         Reporter::new(self, file, FindingTarget::Text(subject), prefix, FindingSink::new(out))
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    FindingBuilder as Report, ImageAddition as Addition, ParentContext as Among,
-    ProfileUsageView as UsedView, ProviderConfigView as ProvidedView, RuleCheck as Check,
-    RuleRole as Role, RuleScope as Scope, SuppressionView as SilenceView, ValidatedPart as Part,
-    WebhookMutation as Rewriting, shoot_errors as refusals, suggestions as meant,
-    with_role as of_role,
-};

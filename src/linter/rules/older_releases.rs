@@ -2,13 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::base::finding::{ErrorType, Origin};
+use crate::base::finding::{ErrorType, Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::TimestampField;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::model::version::Version;
 use crate::base::release::{Behavior, CHANGES, ReleaseEffect};
-use crate::base::reported::Reported;
 use crate::base::yaml::NodeValue;
 use crate::gardener::merge::Verb;
 use crate::gardener::release_fields::find_fields;
@@ -19,7 +18,7 @@ use crate::linter::rules::shoot::{node_limit_exceeded, unavailable_in_version};
 use crate::linter::rules::{FindingBuilder, NamespacedView, ShootView, messages};
 
 /// Checks a NamespacedCloudProfile without its parent.
-pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Reported>) {
+pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Finding>) {
     let behavior = Behavior::LowerableNamespacedLimit;
     let limit = view.child.spec.max_nodes_total;
     let stored = view.old.and_then(|old| *old.child.spec.max_nodes_total);
@@ -41,7 +40,7 @@ pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Rep
 pub(crate) fn check_against_parent(
     view: &NamespacedView<'_>,
     family: &MergeResults<'_>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) -> bool {
     let release = view.item.release();
     let parent = &family.parent.profile;
@@ -69,7 +68,7 @@ pub(crate) fn check_against_parent(
 fn check_machine_type_overrides(
     view: &NamespacedView<'_>,
     parent: &CloudProfile<'_>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let mut reserved: HashSet<&str> =
         parent.machine_types.iter().map(|entry| *entry.name).collect();
@@ -110,7 +109,7 @@ fn expiration_dates<'a>(profile: &CloudProfile<'a>) -> HashMap<(&'a str, &'a str
 fn check_override_dates(
     view: &NamespacedView<'_>,
     parent: &CloudProfile<'_>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let Some(old) = &view.old_profile else { return };
     let inherited = expiration_dates(parent);
@@ -139,7 +138,7 @@ fn check_override_dates(
 }
 
 /// Checks a Shoot, and explains those of its `findings` that the release causes.
-pub(crate) fn check_shoot(view: &ShootView<'_>, findings: &mut Vec<Reported>) {
+pub(crate) fn check_shoot(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
     let release = view.item.release();
     if !release.has(Behavior::InferredArchitecture) {
         explain_default_architecture(view, findings);
@@ -160,7 +159,7 @@ fn pool_index(path: &FieldPath) -> Option<usize> {
     element(path.after(["spec", "provider"])?, "workers").map(|(index, _)| index)
 }
 
-fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Reported]) {
+fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) {
     let Some(catalog) = view.catalog() else {
         return;
     };
@@ -184,7 +183,7 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Reported])
     }
 }
 
-fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Reported>) {
+fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
     let Some(limit) = view.catalog().and_then(|catalog| *catalog.profile().max_nodes_total) else {
         return;
     };
@@ -209,7 +208,7 @@ fn check_legacy_field(
     view: &ShootView<'_>,
     pattern: &str,
     minor: u64,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let shoot = &view.judged.shoot;
     let tree = &view.item.document.tree;

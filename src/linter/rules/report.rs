@@ -5,11 +5,13 @@ use std::fmt::Display;
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
+use crate::base::finding::{
+    Edit, ErrorType, Finding, Fix, Label, MissingInput, NameCandidate, Origin, Repair, Severity,
+    Subject,
+};
 use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::{FieldPath, element};
-use crate::base::reported::{MissingInput, NameCandidate, Repair, Reported};
 use crate::base::source::{FileId, Place, Span};
 use crate::edit::{remove_enclosing_item, remove_field, replace_name};
 use crate::linter::rules::Rule;
@@ -46,7 +48,11 @@ impl FindingBuilder {
     /// with the file itself.
     #[must_use]
     #[allow(private_bounds, reason = "other crates pass a string")]
-    pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<Message>) -> Self {
+    pub(crate) fn new(
+        span: Span,
+        field: impl Into<FieldPath>,
+        message: impl Into<Message>,
+    ) -> Self {
         Self {
             span,
             focus: None,
@@ -79,7 +85,7 @@ impl FindingBuilder {
     /// Starts a finding at the location of another finding about `item`.
     pub(crate) fn for_finding(
         item: &DecodedObject<'_>,
-        finding: &Reported,
+        finding: &Finding,
         message: impl Into<Message>,
     ) -> Self {
         let steps = finding.field.below(&item.object.prefix).unwrap_or_default();
@@ -106,69 +112,61 @@ impl FindingBuilder {
 
     /// The API server would report a field error of this type here.
     #[must_use]
-    pub fn error(mut self, error_type: ErrorType) -> Self {
+    pub(crate) fn error(mut self, error_type: ErrorType) -> Self {
         self.error_type = Some(error_type);
         self
     }
 
     /// Overrides the rule's default severity.
     #[must_use]
-    pub fn severity(mut self, severity: Severity) -> Self {
+    pub(crate) fn severity(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);
         self
     }
 
     /// Overrides the rule's default origin.
     #[must_use]
-    pub fn origin(mut self, origin: Origin) -> Self {
+    pub(crate) fn origin(mut self, origin: Origin) -> Self {
         self.origin = Some(origin);
         self
     }
 
     #[must_use]
-    pub fn value(mut self, value: impl Display) -> Self {
+    pub(crate) fn value(mut self, value: impl Display) -> Self {
         self.value = Some(value.to_string());
         self
     }
 
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
+    pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
         self.help = Some(help.into());
         self
     }
 
     /// The path that the author most likely meant.
     #[must_use]
-    pub fn intended_field(mut self, path: impl Into<FieldPath>) -> Self {
+    pub(crate) fn intended_field(mut self, path: impl Into<FieldPath>) -> Self {
         self.intended_field = Some(path.into());
         self
     }
 
     /// Records a field that the finding depends on. May be called several times.
     #[must_use]
-    pub fn needs(mut self, path: impl Into<FieldPath>) -> Self {
+    pub(crate) fn needs(mut self, path: impl Into<FieldPath>) -> Self {
         self.needs.push(path.into());
-        self
-    }
-
-    /// Marks the finding as a consequence of another at the same span, so that it sorts after that
-    /// one.
-    #[must_use]
-    pub fn follows(mut self) -> Self {
-        self.follows = true;
         self
     }
 
     /// Adds a label in the same file.
     #[must_use]
-    pub fn also(mut self, span: Span, text: impl Into<String>) -> Self {
+    pub(crate) fn also(mut self, span: Span, text: impl Into<String>) -> Self {
         self.related.push((None, span, text.into()));
         self
     }
 
     /// Adds a label in another file.
     #[must_use]
-    pub fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
+    pub(crate) fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
         self.related.push((Some(place.file), place.span, text.into()));
         self
     }
@@ -194,13 +192,13 @@ impl FindingBuilder {
 
     /// Attaches a fix that preserves the author's intent.
     #[must_use]
-    pub fn safe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
+    pub(crate) fn safe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, true, edits)
     }
 
     /// Attaches a fix that needs review.
     #[must_use]
-    pub fn unsafe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
+    pub(crate) fn unsafe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, false, edits)
     }
 
@@ -326,14 +324,14 @@ impl<'a> ParentContext<'a> {
 
     /// Marks the merged profile as the one being validated.
     #[must_use]
-    pub fn merged(self) -> Self {
+    pub(crate) fn merged(self) -> Self {
         Self { merged: true, ..self }
     }
 
     /// Reports the findings of general rules as admission errors. Unless `how` is empty, their
     /// messages start with it, as in "after merging with the parent".
     #[must_use]
-    pub fn how(self, how: &'static str) -> Self {
+    pub(crate) fn how(self, how: &'static str) -> Self {
         Self { how: Some(how), ..self }
     }
 }
@@ -381,7 +379,7 @@ impl<'a> Reporter<'a> {
 
     /// Sets the changes that a webhook made before validation.
     #[must_use]
-    pub fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
+    pub(crate) fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
         Self { mutation: rewriting, ..self }
     }
 
@@ -509,7 +507,7 @@ impl<'a> Reporter<'a> {
             let field = to_merged_path(report.field.clone());
             message = message.append(mutation.message_suffix(&field));
         }
-        let finding = Finding {
+        let mut finding = Finding {
             rule: self.rule.name,
             severity: report.severity.unwrap_or(self.rule.severity),
             origin,
@@ -525,7 +523,8 @@ impl<'a> Reporter<'a> {
             },
             error_type: report.error_type,
             value: report.value,
-            message: String::new(),
+            message: message.text,
+            summary: message.summary,
             help: self.explain_lookalike(place).or(report.help),
             related,
             fix: report.fix,
@@ -536,12 +535,17 @@ impl<'a> Reporter<'a> {
             inherited,
             cause: None,
             afterwards: false,
+            missing_input: report.missing_input,
+            members: report.members,
+            repair: report.repair.map(|edit| Repair { file: place.file, edits: vec![edit] }),
+            candidate: report.candidate,
+            former: None,
+            general_rule: report.general_rule,
+            identity: None,
+            unmasked_anchor: None,
+            origin_files: Vec::new(),
+            ordinal: None,
         };
-        let mut finding = Reported::from(finding).with_message(message);
-        finding.missing_input = report.missing_input;
-        finding.members = report.members;
-        finding.candidate = report.candidate;
-        finding.general_rule = report.general_rule;
         if let Some(span) = report.focus
             && !span.is_elsewhere()
             && place.file == self.file
@@ -550,7 +554,6 @@ impl<'a> Reporter<'a> {
             finding.identity = Some(place);
             finding.place.span = span;
         }
-        finding.repair = report.repair.map(|edit| Repair { file: place.file, edits: vec![edit] });
         let item = match self.target {
             FindingTarget::Object(item) => Some(item),
             FindingTarget::Text(_) => None,

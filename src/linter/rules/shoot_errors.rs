@@ -24,7 +24,7 @@ use crate::linter::rules::{FindingBuilder, Rule, ShootView};
 /// uncertain.
 #[must_use]
 #[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
-pub fn report_error<'a>(
+pub(crate) fn report_error<'a>(
     shoot: &ShootView<'a>,
     error: &ShootError<'a>,
 ) -> Option<(&'static Rule, FindingBuilder)> {
@@ -257,7 +257,3 @@ pub fn report_error<'a>(
         ),
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::report_error as say;

@@ -5,7 +5,7 @@ use crate::linter::rules::{self, Rule};
 
 /// Suggests rules with this name in any group, or else the most similar rule or group name.
 #[must_use]
-pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
+pub(crate) fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
     let bare = |rule: &Rule| rule.name.split_once('/').map(|(_, name)| name);
     let exact_matches: Vec<String> = rules::all()
         .filter(|rule| bare(rule) == Some(text))
@@ -22,7 +22,7 @@ pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Opt
 }
 
 /// All valid rule selectors: rule names, group names and `all`.
-pub fn selectors() -> impl Iterator<Item = &'static str> {
+pub(crate) fn selectors() -> impl Iterator<Item = &'static str> {
     rules::all().flat_map(|rule| [rule.name, rule.group()]).chain(["all"])
 }
 

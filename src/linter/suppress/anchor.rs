@@ -5,8 +5,6 @@ use std::ops::Range;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::Finding;
-use crate::base::reported::Reported;
-use crate::base::reported::edit_released;
 use crate::base::secrets::{FileKind, MaskedSource, may_hold_secrets};
 use crate::base::source::{FileId, Span};
 use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
@@ -22,16 +20,8 @@ type Quote<'a> = dyn FnMut(Range<usize>) -> String + 'a;
 
 /// Sets each finding's anchor: its key path, with list entries identified by name, and the source
 /// text without its secrets. `files` must include every file that the findings point into.
-pub fn set_anchors<'f, 's: 'f>(
-    findings: &mut [Finding],
-    files: impl Iterator<Item = &'f ParsedFile<'s>>,
-) {
-    edit_released(findings, |findings| anchor_findings(findings, files));
-}
-
-/// Like [`set_anchors`], with the summaries.
 pub(crate) fn anchor_findings<'f, 's: 'f>(
-    findings: &mut [Reported],
+    findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
 ) {
     let files: HashMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();

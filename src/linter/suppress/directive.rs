@@ -9,7 +9,7 @@ pub(super) const NAME: &str = "cpcap";
 const LINE: &str = "ignore";
 const FILE: &str = "ignore-file";
 /// Other linters' directives, recognized in order to suggest ours.
-pub const FOREIGN_DIRECTIVES: [&str; 8] =
+pub(crate) const FOREIGN_DIRECTIVES: [&str; 8] =
     ["allow", "disable", "disable-file", "ignore-line", "ignore-next-line", "noqa", "off", "skip"];
 
 /// A rule, a group or `all`, as the user wrote it.

@@ -1,6 +1,5 @@
 //! Collects and applies suppressions for a line, a file or an object.
 
-use std::borrow::Borrow;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
@@ -9,7 +8,6 @@ use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::selector_specificity;
 use crate::base::finding::{Finding, Subject, SubjectId};
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, NodeValue};
 
@@ -56,7 +54,7 @@ pub enum SuppressionScope {
 
 /// All suppressions of a run, indexed by scope.
 #[derive(Debug, Default)]
-pub struct SuppressionIndex {
+pub(crate) struct SuppressionIndex {
     /// In file order.
     pub all: Vec<Suppression>,
     by_line: HashMap<(FileId, usize), Vec<usize>>,
@@ -70,7 +68,7 @@ pub struct SuppressionIndex {
 impl SuppressionIndex {
     /// Collects the suppressions in these files and objects.
     #[must_use]
-    pub fn new<'f, 't: 'f>(
+    pub(crate) fn new<'f, 't: 'f>(
         files: impl Iterator<Item = &'f ParsedFile<'t>>,
         items: impl Iterator<Item = &'f DecodedObject<'t>>,
         sources: &Sources,
@@ -97,29 +95,21 @@ impl SuppressionIndex {
             }
             SuppressionScope::File => self.by_file.entry(file).or_default().push(index),
             SuppressionScope::Object { subject, span } => {
-                self.by_object.insert(SubjectId::new(subject), index);
+                self.by_object.insert(subject.id, index);
                 self.by_byte.insert((file, span.start), index);
             }
         }
         self.all.push(suppression);
     }
 
-    /// Removes suppressed findings, marks the matching selectors as used, and returns the number
-    /// removed.
-    pub fn apply(&mut self, findings: &mut Vec<Finding>, sources: &Sources) -> usize {
-        self.remove_suppressed(findings, sources)
-    }
-
     pub(crate) fn remove_suppressed(
         &mut self,
-        findings: &mut Vec<impl Borrow<Finding>>,
+        findings: &mut Vec<Finding>,
         sources: &Sources,
     ) -> usize {
         let before = findings.len();
         if !self.all.is_empty() {
-            findings.retain(|finding| {
-                !self.suppresses(finding.borrow(), finding.borrow().place, sources)
-            });
+            findings.retain(|finding| !self.suppresses(finding, finding.place, sources));
         }
         before - findings.len()
     }
@@ -127,7 +117,7 @@ impl SuppressionIndex {
     /// Applies the comments in values and patches to the rendered findings that are shown there.
     pub(crate) fn remove_suppressed_at_origins(
         &mut self,
-        findings: &mut Vec<Reported>,
+        findings: &mut Vec<Finding>,
         sources: &Sources,
     ) -> usize {
         let before = findings.len();

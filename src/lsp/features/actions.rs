@@ -21,7 +21,7 @@ use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_
 
 /// A code action request.
 #[derive(Clone, Copy)]
-pub struct ActionRequest<'a> {
+pub(crate) struct ActionRequest<'a> {
     /// The selected range.
     pub range: Range,
     /// The requested action kinds, or `None` for all.
@@ -37,10 +37,10 @@ pub struct ActionRequest<'a> {
 }
 
 /// The command that opens a rule's documentation. Its argument is the rule name.
-pub const SHOW_PAGE: &str = "cpcap.showRulePage";
+pub(crate) const SHOW_PAGE: &str = "cpcap.showRulePage";
 
 /// Expensive rewrites that need the whole workspace folder, computed on demand.
-pub struct FileRewrites<'a> {
+pub(crate) struct FileRewrites<'a> {
     /// Returns the file with all safe fixes applied.
     pub fixed: &'a dyn Fn() -> Option<String>,
     /// Returns the file with its profiles migrated.
@@ -51,11 +51,11 @@ pub struct FileRewrites<'a> {
 const MAX_FINDINGS: usize = 50;
 
 /// The action kind that applies all safe fixes in a file.
-pub const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
+pub(crate) const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
 
 /// The code actions for a range. `findings` pairs each finding in the file with its diagnostic.
 #[must_use]
-pub fn actions(
+pub(crate) fn actions(
     request: &ActionRequest<'_>,
     findings: &[(&Finding, Diagnostic)],
     analysis: &DocumentAnalysis<'_>,

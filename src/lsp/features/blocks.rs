@@ -11,7 +11,7 @@ const WIDTH: usize = 80;
 
 /// The display options for hovers.
 pub(super) const HOVER_OPTIONS: MatchDisplayOptions =
-    MatchDisplayOptions { color: false, width: WIDTH, expand: false, explain: false };
+    MatchDisplayOptions { width: WIDTH, expand: false, explain: false };
 
 /// Renders a document as a fenced code block.
 pub(super) fn format_code_block(document: &Document) -> String {

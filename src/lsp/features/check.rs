@@ -10,7 +10,7 @@ const MAX_FILE_NAMES: usize = 8;
 
 /// A number of successes out of a total.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct SuccessCount {
+pub(crate) struct SuccessCount {
     /// The successes.
     pub with: usize,
     /// The total.
@@ -19,7 +19,7 @@ pub struct SuccessCount {
 
 /// What the language server found in a folder.
 #[derive(Debug)]
-pub struct FolderReport {
+pub(crate) struct FolderReport {
     /// The folder.
     pub folder: String,
     /// The configuration file, if there is one.
@@ -149,7 +149,3 @@ impl FolderReport {
         .to_owned()
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{FolderReport as Checked, SuccessCount as Share};

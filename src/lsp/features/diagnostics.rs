@@ -8,6 +8,7 @@ use lsp_types::{
 use super::workspace_edit::DocumentUris;
 use super::{PositionConverter, PositionEncoding};
 use crate::base::finding::{Finding, Severity};
+use crate::base::manual::rule_url;
 use crate::base::sanitize::escape_prose;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::linter::rules::{self, RuleRole};
@@ -16,7 +17,7 @@ use crate::output::findings::{FoldedFinding, fold_consequences};
 /// The diagnostics of one file. Secondary locations become related information, and the findings that
 /// follow from another one are only counted there.
 #[must_use]
-pub fn diagnostics(
+pub(crate) fn diagnostics(
     findings: &[Finding],
     file: FileId,
     sources: &Sources,
@@ -66,7 +67,7 @@ fn convert_finding(
 
 /// An error in a configuration file.
 #[derive(Debug)]
-pub struct ConfigDiagnostic {
+pub(crate) struct ConfigDiagnostic {
     /// The error message.
     pub message: String,
     /// How to fix it.
@@ -77,7 +78,7 @@ pub struct ConfigDiagnostic {
 
 /// Converts configuration errors to diagnostics.
 #[must_use]
-pub fn config_diagnostics(
+pub(crate) fn config_diagnostics(
     problems: impl Iterator<Item = ConfigDiagnostic>,
     source: &Source,
     encoding: PositionEncoding,
@@ -113,7 +114,7 @@ fn convert_severity(level: Severity) -> DiagnosticSeverity {
 
 /// The rule's documentation URL, if the build has one.
 fn find_docs_uri(rule: &str) -> Option<Uri> {
-    crate::docs_url(rule)?.parse().ok()
+    rule_url(rule)?.parse().ok()
 }
 
 fn find_tag(rule: &str) -> Option<DiagnosticTag> {

@@ -24,7 +24,7 @@ struct PendingHint {
 
 /// The inlay hints in a range.
 #[must_use]
-pub fn hints(
+pub(crate) fn hints(
     analysis: &DocumentAnalysis<'_>,
     range: Range,
     options: HintOptions,

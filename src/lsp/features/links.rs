@@ -8,6 +8,7 @@ use super::DocumentAnalysis;
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
 use super::workspace_edit::DocumentUris;
 use crate::analysis::landscape::DecodedObject;
+use crate::base::manual::rule_url;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::linter::rules;
@@ -16,7 +17,7 @@ use crate::linter::suppress::SuppressionIndex;
 /// The links in a file. Without a documentation URL, a rule link carries the rule name in `data`
 /// and is resolved later.
 #[must_use]
-pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<DocumentLink> {
+pub(crate) fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<DocumentLink> {
     let mut links: Vec<(Span, DocumentLink)> = Vec::new();
     for item in &analysis.items {
         for occurrence in
@@ -38,7 +39,7 @@ pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<Do
         let Some(rule) = rules::find(&selector.text) else {
             continue;
         };
-        let mut link = match crate::docs_url(rule.name).and_then(|url| url.parse().ok()) {
+        let mut link = match rule_url(rule.name).and_then(|url| url.parse().ok()) {
             Some(target) => build_link(analysis, selector.span, target),
             None => DocumentLink {
                 range: analysis.positions.range(selector.span),
@@ -83,6 +84,6 @@ fn find_profile_uri<'v>(
 
 /// A rule's documentation, as Markdown.
 #[must_use]
-pub fn page(rule: &str) -> Option<&'static str> {
+pub(crate) fn page(rule: &str) -> Option<&'static str> {
     rules::find(rule).map(|rule| rule.docs)
 }

@@ -3,7 +3,7 @@
 
 mod actions;
 mod blocks;
-pub mod check;
+pub(crate) mod check;
 mod completion_context;
 mod completions;
 mod diagnostics;
@@ -28,27 +28,22 @@ mod workspace_edit;
 
 #[cfg(test)]
 pub(crate) use actions::READINGS;
-pub use actions::{ActionRequest, FIX_ALL, FileRewrites, SHOW_PAGE, actions};
+pub(crate) use actions::{ActionRequest, FIX_ALL, FileRewrites, SHOW_PAGE, actions};
 pub use completions::completions;
-pub use diagnostics::{ConfigDiagnostic, config_diagnostics, diagnostics};
-pub use hints::hints;
+pub(crate) use diagnostics::{ConfigDiagnostic, config_diagnostics, diagnostics};
+pub(crate) use hints::hints;
 pub use hover::hover;
 pub use lenses::lenses;
-pub use links::{links, page};
-pub use navigation::{definitions, highlights, references};
-pub use options::{HintOptions, SECTION};
-pub use outline::{folds, selections, symbols};
+pub(crate) use links::{links, page};
+pub(crate) use navigation::{definitions, highlights, references};
+pub(crate) use options::{HintOptions, SECTION};
+pub use outline::folds;
+pub(crate) use outline::selections;
+pub use outline::symbols;
 pub use positions::{PositionConverter, PositionEncoding};
-pub use rename::{RenameError, renamable, rename};
+pub use rename::renamable;
+pub(crate) use rename::rename;
 pub use text::apply_changes;
-pub use view::{DocumentAnalysis, analyze_document, has_shoots};
-pub use workspace_edit::DocumentUris;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ActionRequest as Asked, ConfigDiagnostic as Fault, DocumentAnalysis as View,
-    DocumentUris as Names, FileRewrites as Ask, HintOptions as Options,
-    PositionConverter as Positions, PositionEncoding as Encoding, analyze_document as view,
-    apply_changes as edited, config_diagnostics as faults,
-};
+pub use view::analyze_document;
+pub(crate) use view::{DocumentAnalysis, has_shoots};
+pub(crate) use workspace_edit::DocumentUris;

@@ -59,7 +59,7 @@ impl<'v> DocumentAnalysis<'v> {
 
 /// The definitions of the symbol at an offset, with the child's before the parent's.
 #[must_use]
-pub fn definitions(
+pub(crate) fn definitions(
     analysis: &DocumentAnalysis<'_>,
     byte: u32,
     uris: &dyn DocumentUris,
@@ -84,7 +84,7 @@ pub fn definitions(
 /// The references to the symbol at an offset, in its profile, children and Shoots. `declared`
 /// includes the definitions.
 #[must_use]
-pub fn references(
+pub(crate) fn references(
     analysis: &DocumentAnalysis<'_>,
     byte: u32,
     declared: bool,
@@ -111,7 +111,7 @@ pub fn references(
 
 /// The occurrences in this file of the symbol at an offset.
 #[must_use]
-pub fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
+pub(crate) fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
     let Some((occurrence, item)) = analysis.find_occurrence_at(byte) else {
         return Vec::new();
     };

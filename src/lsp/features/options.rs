@@ -3,11 +3,11 @@
 use serde_json::Value as Json;
 
 /// The name of cpcap's section in the client's settings.
-pub const SECTION: &str = "cpcap";
+pub(crate) const SECTION: &str = "cpcap";
 
 /// The enabled hints and lenses. All are on by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HintOptions {
+pub(crate) struct HintOptions {
     /// Show relative dates.
     pub dates: bool,
     /// Show the defaults that the API server sets on a Shoot.
@@ -28,7 +28,7 @@ impl HintOptions {
     /// Applies client settings, which may be nested under `cpcap`. Invalid values are ignored and
     /// returned as warnings.
     #[must_use]
-    pub fn with(mut self, settings: &Json) -> (Self, Vec<String>) {
+    pub(crate) fn with(mut self, settings: &Json) -> (Self, Vec<String>) {
         let section = settings.get(SECTION).unwrap_or(settings);
         let mut warnings = Vec::new();
         let flags = [

@@ -164,7 +164,10 @@ fn last_line(file: &ParsedFile<'_>, span: Span) -> u32 {
 
 /// The enclosing nodes of each position, innermost first.
 #[must_use]
-pub fn selections(analysis: &DocumentAnalysis<'_>, cursors: &[Position]) -> Vec<SelectionRange> {
+pub(crate) fn selections(
+    analysis: &DocumentAnalysis<'_>,
+    cursors: &[Position],
+) -> Vec<SelectionRange> {
     let file = analysis.file;
     let positions = analysis.positions;
     cursors

@@ -21,17 +21,17 @@ pub enum PositionEncoding {
 
 impl PositionEncoding {
     /// The supported encodings, in order of preference.
-    pub const ALL: [Self; 2] = [Self::Utf8, Self::Utf16];
+    pub(crate) const ALL: [Self; 2] = [Self::Utf8, Self::Utf16];
 
     /// Picks the preferred encoding among those that the client offers.
     #[must_use]
-    pub fn of(available: &[PositionEncodingKind]) -> Self {
+    pub(crate) fn of(available: &[PositionEncodingKind]) -> Self {
         if available.contains(&PositionEncodingKind::UTF8) { Self::Utf8 } else { Self::Utf16 }
     }
 
     /// Its name in the protocol.
     #[must_use]
-    pub fn kind(self) -> PositionEncodingKind {
+    pub(crate) fn kind(self) -> PositionEncodingKind {
         match self {
             Self::Utf8 => PositionEncodingKind::UTF8,
             Self::Utf16 => PositionEncodingKind::UTF16,
@@ -55,7 +55,7 @@ impl<'s> PositionConverter<'s> {
 
     /// The file.
     #[must_use]
-    pub fn source(&self) -> &'s Source {
+    pub(crate) fn source(&self) -> &'s Source {
         self.source
     }
 
@@ -78,7 +78,7 @@ impl<'s> PositionConverter<'s> {
 
     /// The range of a span.
     #[must_use]
-    pub fn range(&self, span: Span) -> Range {
+    pub(crate) fn range(&self, span: Span) -> Range {
         Range::new(self.position(span.start), self.position(span.end))
     }
 
@@ -109,7 +109,7 @@ impl<'s> PositionConverter<'s> {
 
     /// The span of a range. A reversed range becomes empty.
     #[must_use]
-    pub fn span(&self, range: Range) -> Span {
+    pub(crate) fn span(&self, range: Range) -> Span {
         let start = self.byte(range.start);
         Span { start, end: self.byte(range.end).max(start) }
     }

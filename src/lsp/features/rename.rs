@@ -19,7 +19,7 @@ use crate::ops::lint::fix::Patch;
 
 /// Why a symbol cannot be renamed.
 #[derive(Debug)]
-pub enum RenameError {
+pub(crate) enum RenameError {
     NoSymbol,
     ObjectName,
     EmptyName,
@@ -62,7 +62,7 @@ pub fn renamable(analysis: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, S
 ///
 /// # Errors
 /// Fails if the rename would be incomplete or the API server would reject it.
-pub fn rename(
+pub(crate) fn rename(
     analysis: &DocumentAnalysis<'_>,
     byte: u32,
     new: &str,

@@ -69,7 +69,7 @@ pub fn analyze_document<T>(
 
 /// Whether the document contains a Shoot.
 #[must_use]
-pub fn has_shoots(analysis: &DocumentAnalysis<'_>) -> bool {
+pub(crate) fn has_shoots(analysis: &DocumentAnalysis<'_>) -> bool {
     analysis.items.iter().any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
 }
 

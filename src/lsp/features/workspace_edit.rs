@@ -12,7 +12,7 @@ use crate::base::finding::Edit;
 use crate::base::source::FileId;
 
 /// How the client identifies documents.
-pub trait DocumentUris {
+pub(crate) trait DocumentUris {
     /// The URI of a file, if it has one.
     fn uri(&self, file: FileId) -> Option<Uri>;
 

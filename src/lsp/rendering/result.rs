@@ -15,7 +15,7 @@ use crate::input::flags::InputArgs;
 use crate::input::landscapes::{LandscapePart, list_possible_users};
 use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 use crate::input::settings::args::SettingsArgs;
-use crate::linter::lint::{Implications, SearchBudget, move_to_origins};
+use crate::linter::lint::{SearchBudget, move_to_origins};
 use crate::lsp::environment::ServerEnvironment;
 use crate::ops::lint::{LintJob, lint_landscape};
 
@@ -120,10 +120,10 @@ impl RenderTask {
                 coverage: None,
                 budget,
             };
-            let (mut outcome, _) = lint_landscape(&job);
+            let mut outcome = lint_landscape(&job);
             let mut landscape = RenderedLandscape::new(&loaded, part);
             let mut sources = loaded.sources;
-            move_to_origins(&mut outcome, &mut Implications::default(), &mut sources);
+            move_to_origins(&mut outcome, &mut sources);
             landscape.findings.push((outcome.findings, sources));
             landscapes.push(Arc::new(landscape));
         }

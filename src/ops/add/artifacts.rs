@@ -7,7 +7,7 @@ use crate::gardener::provider::config::ProviderFieldNames;
 
 /// An image reference that the user has to fill in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BlankReference {
+pub(crate) struct BlankReference {
     /// The empty value in the new text.
     pub place: Place,
     /// The path of the field in the object.

@@ -24,7 +24,7 @@ use crate::gardener::matching::{IndexedImageVersion, Matcher, PairVerdict};
 
 /// The machine types that select the same flavor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FlavorGroup {
+pub(crate) struct FlavorGroup {
     /// The flavor's index. Has several entries if ambiguous, and none in the legacy format.
     pub flavors: Vec<usize>,
     /// Their capabilities, or the architecture in the legacy format.

@@ -29,10 +29,10 @@ use std::fmt;
 
 pub(crate) use artifact_matching::ArtifactRemarks;
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
-pub use artifacts::BlankReference;
+pub(crate) use artifacts::BlankReference;
 pub(crate) use boot_warnings::BootWarning;
 pub(crate) use flavors::FlavorChange;
-pub use flavors::FlavorGroup;
+pub(crate) use flavors::FlavorGroup;
 pub(crate) use losses::ImageLoss;
 pub(crate) use previous_stage::PreviousStage;
 
@@ -46,14 +46,12 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
-use crate::compare::plan::Diff;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::linter::lint::introduced_errors;
-pub use crate::ops::editing::EditInputs;
+pub(crate) use crate::ops::editing::EditInputs;
 use crate::ops::editing::{
     AssessmentStorage, EditError, EditedFiles, find_version, require_editable,
 };
-pub use crate::ops::retire::EditErrorMessage;
 
 use artifact_matching::{ArtifactRequest, MatchedArtifacts};
 use artifacts::{find_reference_slots, list_blank_references};
@@ -67,7 +65,7 @@ use selection::{
 };
 
 #[derive(Clone, Copy, Debug)]
-pub struct AddRequest<'r> {
+pub(crate) struct AddRequest<'r> {
     /// The new entry: a Kubernetes version or an image version.
     pub entry: EntryKey<'r>,
     /// The version to copy. If empty, the nearest lower version is used.
@@ -88,7 +86,7 @@ impl<'r> AddRequest<'r> {
 
 /// A lifecycle field that is not copied verbatim.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LifecycleChange {
+pub(crate) struct LifecycleChange {
     /// `expirationDate`, `classification` or `lifecycle`.
     pub field: &'static str,
     /// The value in the copied version.
@@ -99,7 +97,7 @@ pub struct LifecycleChange {
 
 /// A new version in a profile.
 #[derive(Debug)]
-pub struct Addition<'a> {
+pub(crate) struct Addition<'a> {
     /// The original and the edited files.
     pub sources: &'a Sources,
     /// The profile before the edit.
@@ -125,23 +123,6 @@ pub struct Addition<'a> {
     pub errors: &'a [String],
     /// Whether classifying the version as preview would resolve those errors.
     pub preview_helps: bool,
-    /// The impact of the edit.
-    pub diff: &'a Diff<'a>,
-}
-
-/// Adds a version. The result borrows temporary data, so it is passed to `report`.
-///
-/// # Errors
-/// Fails unless exactly one profile lists the version to copy, if the new version exists, or if the
-/// file cannot be edited safely.
-pub fn add<T>(
-    inputs: EditInputs<'_>,
-    request: AddRequest<'_>,
-    settings: &Settings,
-    report: impl FnOnce(&Addition<'_>) -> T,
-) -> Result<T, EditErrorMessage> {
-    add_version(inputs, request, AddOptions::default(), settings, |addition, _, _| report(addition))
-        .map_err(|error| error.to_string())
 }
 
 /// Further changes to make together with the new version.
@@ -276,7 +257,8 @@ impl From<EditError> for AddError {
     }
 }
 
-/// Like [`add`], with options.
+/// Adds a version. The result borrows temporary data, so it is passed to `report`. Fails unless exactly
+/// one profile lists the version to copy, if the new version exists, or if the file cannot be edited safely.
 pub(crate) fn add_version<T>(
     inputs: EditInputs<'_>,
     request: AddRequest<'_>,
@@ -455,7 +437,6 @@ fn copy_version<'a, T>(
         winners: &groups,
         errors: &edited.describe_errors(&errors),
         preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
-        diff: &assessment.comparison.diff,
     };
     Ok(report(&addition, related, &assessment))
 }
@@ -537,10 +518,3 @@ fn find_added<'a>(
     })?;
     Some((item, find_version(item.body.profile()?, entry)?))
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AddRequest as Request, BlankReference as ToFill, EditErrorMessage as Refused,
-    EditInputs as Texts, FlavorGroup as Winner, LifecycleChange as LeftOut,
-};

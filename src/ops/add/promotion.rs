@@ -107,7 +107,6 @@ impl Promotion<'_> {
             winners: &[],
             errors: &edited.describe_errors(&errors),
             preview_helps: false,
-            diff: &assessment.comparison.diff,
         };
         Ok(report(&addition, related, &assessment))
     }

@@ -12,7 +12,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::merge::says_more_than_a_date;
+use crate::gardener::merge::replaces_parent_version;
 use crate::gardener::provider::part::Webhook;
 use crate::linter::lint::describe_uncertainty;
 use crate::ops::editing::{EditError, find_version, require_editable};
@@ -130,7 +130,7 @@ pub(super) fn find_template_profile<'a>(
     let mut versions =
         images.filter(|image| *image.name == entry.image).flat_map(|image| image.versions.iter());
     let is_own = versions
-        .any(|version| *version.version() == request.like && says_more_than_a_date(version));
+        .any(|version| *version.version() == request.like && replaces_parent_version(version));
     let parent = snapshot.locate_profile(item).ok().and_then(|objects| objects.parent);
     let parent = parent.filter(|parent| {
         !is_own

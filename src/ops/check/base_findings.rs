@@ -5,15 +5,15 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::Preview;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::linter::base_findings::{ManifestState, find_in_base};
 
 /// Tells for each of `findings` whether it is among those of the `base`. `changed` and `unchanged`
 /// are the files of the new revision.
 pub(super) fn mark_existing(
-    findings: &[Reported],
-    base: &[Reported],
+    findings: &[Finding],
+    base: &[Finding],
     changed: &[&ParsedFile<'_>],
     unchanged: &HashSet<FileId>,
     sources: &Sources,
@@ -22,7 +22,7 @@ pub(super) fn mark_existing(
     if base.is_empty() {
         return marks;
     }
-    let path = |finding: &Reported| sources.get(finding.place.file).path();
+    let path = |finding: &Finding| sources.get(finding.place.file).path();
     let landscape = Landscape::with_preview(changed.iter().copied(), Preview::default());
     let objects: HashSet<_> = landscape
         .items
@@ -30,13 +30,13 @@ pub(super) fn mark_existing(
         .map(|item| (item.source.path(), item.subject().kind_and_name()))
         .collect();
     // Landscapes share names, so only an object that has left its file can be in another one.
-    let has_left = |finding: &Reported| {
+    let has_left = |finding: &Finding| {
         !unchanged.contains(&finding.place.file)
             && !objects.contains(&(path(finding), finding.subject.kind_and_name()))
     };
     let mut is_matched = vec![false; base.len()];
     for is_moved in [false, true] {
-        let key = |finding: &Reported| {
+        let key = |finding: &Finding| {
             (finding.subject.kind_and_name(), (!is_moved).then(|| path(finding)))
         };
         let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();

@@ -9,9 +9,8 @@ use super::files::ChangeFiles;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::neighbors::object::list_objects;
 use crate::analysis::source_map::SourceMap;
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::{Sources, Substitution};
 use crate::base::yaml;
 use crate::linter::lint;
@@ -40,7 +39,7 @@ impl LintComparison {
 
 struct BrokenDocument {
     text: String,
-    error: Reported,
+    error: Finding,
 }
 
 fn find_syntax_errors(file: &ParsedFile<'_>, sources: &Sources) -> Vec<BrokenDocument> {

@@ -4,8 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::linting::LintFinding;
 use super::{CheckRequest, CheckStorage, check_change};
-use crate::base::finding::{ErrorType, Severity};
-use crate::base::reported::{Repair, Reported};
+use crate::base::finding::{ErrorType, Finding, Repair, Severity};
 use crate::compare::verdict::{Assessment, FindingId};
 use crate::linter::lint::apply_repairs;
 use crate::linter::rules::schema::wrong_type;
@@ -76,7 +75,7 @@ impl Causes {
 
 /// Gives the simulated `rejections` the help that the linter's trials have found for them. A trial
 /// adds nothing to the help for a missing field, and that for a wrong type may already name a template.
-pub(super) fn copy_help(findings: &[LintFinding], rejections: &mut [Reported]) {
+pub(super) fn copy_help(findings: &[LintFinding], rejections: &mut [Finding]) {
     let repaired = findings.iter().map(|linted| &linted.finding).filter(|finding| {
         finding.repair.is_some()
             && finding.error_type != Some(ErrorType::Required)

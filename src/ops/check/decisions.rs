@@ -15,7 +15,6 @@ pub(super) fn index_decisions(
     sources: &Sources,
 ) -> impl Fn(&DecodedObject<'_>) -> ObjectDecision + Sync {
     let states: HashMap<_, _> = comparison
-        .diff
         .objects
         .iter()
         .filter(|object| object.state != ChangeState::Same)

@@ -6,7 +6,6 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
 use crate::compare::verdict::GapSubject;
@@ -14,7 +13,7 @@ use crate::compare::verdict::{Assessment, Category};
 
 impl DryRunResult {
     /// Whether the API server has accepted the object that a lint error is about.
-    pub(super) fn refutes(&self, error: &Reported) -> bool {
+    pub(super) fn refutes(&self, error: &Finding) -> bool {
         // The errors of a binding involve its Shoots, whose changes its dry run does not see.
         let is_binding = ObjectKind::from_name(self.subject.kind()).is_none();
         self.outcome == DryRunOutcome::Accepted
@@ -23,8 +22,8 @@ impl DryRunResult {
             && is_refutable(error)
     }
 
-    pub(super) fn add_overruled(&mut self, error: Reported) {
-        let is_known = |known: &Reported| known.rule == error.rule && known.field == error.field;
+    pub(super) fn add_overruled(&mut self, error: Finding) {
+        let is_known = |known: &Finding| known.rule == error.rule && known.field == error.field;
         if !self.overruled.iter().any(is_known) {
             self.overruled.push(error);
         }
@@ -64,10 +63,12 @@ pub(super) fn add_server_warnings(
     }
 }
 
-fn build_note(result: &DryRunResult, message: String) -> Reported {
+fn build_note(result: &DryRunResult, message: String) -> Finding {
     let place = result.place;
-    Reported::without_rule(DRY_RUN_ACCEPTED, Severity::Note, Origin::Change, place, message)
-        .map(|base| Finding { subject: result.subject.clone(), ..base })
+    Finding {
+        subject: result.subject.clone(),
+        ..Finding::without_rule(DRY_RUN_ACCEPTED, Severity::Note, Origin::Change, place, message)
+    }
 }
 
 /// Reports that the server accepts what cpcap expected it to reject. The verdict is not green then,
@@ -77,7 +78,7 @@ pub(super) fn add_disagreement(
     result: &DryRunResult,
     sources: &Sources,
 ) {
-    let describe = |error: &Reported| Label {
+    let describe = |error: &Finding| Label {
         place: error.place,
         text: format!("{}{} ({})", error.relative_prefix(), error.message, error.rule),
     };
@@ -86,8 +87,10 @@ pub(super) fn add_disagreement(
         1 => "the API server accepted the dry run, which overrules this error of cpcap",
         _ => "the API server accepted the dry run, which overrules these errors of cpcap",
     };
-    let mut note = build_note(result, message.to_owned())
-        .map(|base| Finding { related: result.overruled.iter().map(describe).collect(), ..base });
+    let mut note = Finding {
+        related: result.overruled.iter().map(describe).collect(),
+        ..build_note(result, message.to_owned())
+    };
     SourceMap::new(sources).relocate(&mut note);
     assessment.summary.record_gap(CoverageGap::OverruledError, GapSubject::from(&*result.subject));
     if result.lacks_forecast {

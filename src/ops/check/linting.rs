@@ -10,19 +10,17 @@ use crate::analysis::landscape::{ParsedFile, parse_files};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::FileChange;
 use crate::compare::plan::Comparison;
 use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::linter::lint::{
-    Condition, DecisionLookup, LintOutcome, LintRequest, LintRun, SkippedDocument,
-    take_upgrade_findings,
+    Condition, DecisionLookup, LintOutcome, LintRequest, SkippedDocument, take_upgrade_findings,
 };
 
 pub(super) struct LintFinding {
-    pub finding: Reported,
+    pub finding: Finding,
     pub condition: Option<Condition>,
     pub is_in_base: bool,
 }
@@ -42,11 +40,8 @@ pub(super) fn lint_change(
     comparison: &Comparison<'_>,
 ) -> LintedChange {
     let decisions: DecisionLookup<'_> = &index_decisions(comparison, request.sources);
-    let edits_parent = comparison
-        .diff
-        .objects
-        .iter()
-        .any(|object| object.item.object.kind == ObjectKind::CloudProfile);
+    let edits_parent =
+        comparison.objects.iter().any(|object| object.item.object.kind == ObjectKind::CloudProfile);
     let context = select_context(request, files);
     let projects = ProjectNames::from_files(files.new.iter().chain(&files.context).copied());
     let lint = LintRequest {
@@ -57,7 +52,7 @@ pub(super) fn lint_change(
         ..LintRequest::new(request.sources, &files.new, &context, request.settings)
     };
     let (run, conditions) = lint.tracing_causes().run_with_decisions(decisions);
-    let LintRun { mut findings, outcome: LintOutcome { summary, skipped, .. }, .. } = run;
+    let LintOutcome { mut findings, summary, skipped, .. } = run;
     let upgrade = take_release_findings(request, decisions, &mut findings);
     let total = findings.len();
     let changed: Vec<_> =
@@ -87,7 +82,7 @@ pub(super) fn lint_change(
 }
 
 /// Whether the edit of a CloudProfile can cause this warning about flavors in one of its children.
-fn depends_on_parent_images(finding: &Reported) -> bool {
+fn depends_on_parent_images(finding: &Finding) -> bool {
     finding.subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
         && finding.severity == Severity::Warning
         && (finding.origin == Origin::Selection
@@ -112,8 +107,8 @@ fn select_context<'a>(
 fn lint_base(
     request: CheckRequest<'_>,
     files: &ChangeFiles<'_>,
-    findings: &[Reported],
-) -> Vec<Reported> {
+    findings: &[Finding],
+) -> Vec<Finding> {
     if findings.is_empty() {
         return Vec::new();
     }
@@ -147,8 +142,8 @@ fn lint_base(
 fn take_release_findings(
     request: CheckRequest<'_>,
     decisions: DecisionLookup<'_>,
-    findings: &mut Vec<Reported>,
-) -> Vec<Reported> {
+    findings: &mut Vec<Finding>,
+) -> Vec<Finding> {
     let deployment = request.sources.deployment();
     if !deployment.changes_server() {
         return Vec::new();

@@ -25,8 +25,7 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Severity;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, DryRunResult, ServerDryRun, compare_with_base,
@@ -71,9 +70,9 @@ pub(crate) struct ChangeFindings {
     /// One for each changed object of another kind that a Shoot depends on.
     neighbor_edits: Vec<neighbors::NeighborChange>,
     /// The names of the unread files that a Shoot may depend on, each with its finding.
-    unread_files: Vec<(String, Reported)>,
+    unread_files: Vec<(String, Finding)>,
     /// The first changed field of each object that contains a manifest, with its finding.
-    wrapper_edits: Vec<(String, Reported)>,
+    wrapper_edits: Vec<(String, Finding)>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
 }
@@ -104,7 +103,7 @@ impl ChangeFindings {
         sources: &Sources,
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
-        let errors = comparison.rejections.iter().chain(&self.lint.errors);
+        let errors = comparison.refused.iter().chain(&self.lint.errors);
         let failing: HashSet<_> = errors.map(|error| error.subject.clone()).collect();
         let mut assessment = self.lint.assess(comparison, sources, policy);
         assessment.summary.changed_objects += self.neighbor_edits.len()
@@ -168,7 +167,7 @@ pub(crate) fn check_change<'a>(
     let current = [&files.new[..], &files.context].concat();
     let neighbors = Neighbors::new(sources, &current, Some(&files.list_base()));
     let linted = lint_change(request, &files, &neighbors, &comparison);
-    causes::copy_help(&linted.findings, &mut comparison.rejections);
+    causes::copy_help(&linted.findings, &mut comparison.refused);
     let answers = dry_run.as_deref_mut().unwrap_or_default();
     let causes = Causes::new(&linted.findings, request);
     let mut lint = LintComparison::new(request, linted, &comparison, existing, answers);

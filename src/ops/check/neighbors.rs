@@ -21,7 +21,6 @@ use crate::analysis::source_map::{Reach, SourceMap};
 use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE, NOT_APPLIED};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Embedding;
 use crate::compare::changed_files::DELETED_IN_USE;
@@ -69,7 +68,7 @@ struct Dependency<'a> {
 pub(super) struct NeighborChange {
     category: Category,
     gap: Option<CoverageGap>,
-    pub finding: Reported,
+    pub finding: Finding,
     /// Set if the edit is to be reviewed by hand.
     review: Option<EditedNeighbor>,
     pub hazards: Vec<NeighborHazard>,
@@ -420,10 +419,11 @@ fn describe_edit(
         NeighborEdit::Orphaned => Some("restore the manifest, or change the Shoots first"),
         NeighborEdit::Added | NeighborEdit::Modified | NeighborEdit::Generated(_) => None,
     };
-    let finding =
-        Reported::without_rule(code, severity, Origin::Change, object.name_place(), message).map(
-            |base| Finding { subject: object.subject(), help: help.map(str::to_owned), ..base },
-        );
+    let finding = Finding {
+        subject: object.subject(),
+        help: help.map(str::to_owned),
+        ..Finding::without_rule(code, severity, Origin::Change, object.name_place(), message)
+    };
     let is_unanalyzed = gap == Some(CoverageGap::UnanalyzedField);
     let review = is_unanalyzed.then(|| prepare_review(worst, names)).flatten();
     Some(NeighborChange { category, gap, finding, review, hazards: Vec::new() })

@@ -9,7 +9,6 @@ use crate::analysis::source_map::SourceMap;
 use crate::apply::{DeploymentPath, is_rejection};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::plan::{Comparison, DryRunResult, fold_shared_mistakes};
@@ -23,15 +22,15 @@ use crate::linter::rules::{self, RuleRole};
 #[derive(Debug, Default)]
 pub(crate) struct LintComparison {
     /// New findings that fail the check.
-    pub errors: Vec<Reported>,
+    pub errors: Vec<Finding>,
     /// New findings of a lower severity in changed files, or in the children of changed profiles.
-    pub warnings: Vec<Reported>,
+    pub warnings: Vec<Finding>,
     /// The mistakes among the new warnings, including those that the comparison reports.
     pub mistakes: Vec<LikelyMistake>,
     /// Findings that would fail the check if the base did not have them too.
-    pub existing: Vec<Reported>,
+    pub existing: Vec<Finding>,
     /// The existing errors that keep the change from being deployed.
-    pub blockers: Vec<Reported>,
+    pub blockers: Vec<Finding>,
     /// The number of other findings, which only `lint` lists.
     pub unlisted: usize,
     /// The number of Gardener objects that were linted.
@@ -44,7 +43,7 @@ impl LintComparison {
         request: CheckRequest<'_>,
         mut linted: LintedChange,
         comparison: &Comparison<'_>,
-        existing: Vec<Reported>,
+        existing: Vec<Finding>,
         dry_run: &mut [DryRunResult],
     ) -> Self {
         let mut result =
@@ -110,18 +109,18 @@ impl LintComparison {
             }
         }
         result.warnings.stable_sort_by_key(|warning| warning.cause.is_some());
-        let rejections = &comparison.rejections;
+        let rejections = &comparison.refused;
         drop_inherited_errors(&mut result.errors, rejections);
         fold_shared_mistakes(&mut result.errors, rejections);
-        let changed: Vec<_> = comparison.diff.objects.iter().map(|object| object.item).collect();
+        let changed: Vec<_> = comparison.objects.iter().map(|object| object.item).collect();
         result.add_existing(existing, &DeploymentPath::new(&changed, request.sources));
         result
     }
 
     /// Adds the findings of deploying the base, and sets aside all that block the change.
-    fn add_existing(&mut self, mut existing: Vec<Reported>, path: &DeploymentPath<'_>) {
+    fn add_existing(&mut self, mut existing: Vec<Finding>, path: &DeploymentPath<'_>) {
         drop_inherited_errors(&mut self.existing, &existing);
-        let blocks = |finding: &Reported| is_rejection(finding) && path.includes(finding);
+        let blocks = |finding: &Finding| is_rejection(finding) && path.includes(finding);
         self.blockers.extend(existing.extract_if(.., |finding| blocks(finding)));
         // Admission may accept an existing object that `lint` validates as a new one.
         self.blockers.extend(self.existing.extract_if(.., |finding| {
@@ -155,7 +154,7 @@ impl LintComparison {
 
 /// Whether a render has shown that a value does not arrive as it is written. A severity that the
 /// user has chosen for its rule stands.
-fn is_confirmed_loss(finding: &Reported, request: CheckRequest<'_>) -> bool {
+fn is_confirmed_loss(finding: &Finding, request: CheckRequest<'_>) -> bool {
     finding.severity == Severity::Warning
         && finding.field.is_root()
         && request.sources.has_input_mistake(finding.place)
@@ -163,8 +162,8 @@ fn is_confirmed_loss(finding: &Reported, request: CheckRequest<'_>) -> bool {
 }
 
 /// Whether a note that a child replaces an entry of its parent repeats the webhook's `warning`.
-fn is_same_collision(note: &Reported, warning: &Reported) -> bool {
-    let parent_entry = |finding: &Reported| finding.related.first().map(|label| label.place);
+fn is_same_collision(note: &Finding, warning: &Finding) -> bool {
+    let parent_entry = |finding: &Finding| finding.related.first().map(|label| label.place);
     rules::role(note.rule) == Some(RuleRole::Shadow)
         && warning.rule == already_in_parent::RULE.name
         && note.subject == warning.subject
@@ -172,7 +171,7 @@ fn is_same_collision(note: &Reported, warning: &Reported) -> bool {
 }
 
 /// Words a rejection as a warning if only a request that the change does not send would get it.
-fn apply_condition(mut error: Reported, condition: Option<Condition>) -> Reported {
+fn apply_condition(mut error: Finding, condition: Option<Condition>) -> Finding {
     let message = match condition {
         _ if error.severity != Severity::Error => return error,
         // The related locations and the help name the limit.
@@ -198,15 +197,11 @@ fn apply_condition(mut error: Reported, condition: Option<Condition>) -> Reporte
             return error;
         }
     };
-    error.with_message(message).map(|base| Finding {
-        severity: Severity::Warning,
-        error_type: None,
-        ..base
-    })
+    Finding { severity: Severity::Warning, error_type: None, ..error.with_message(message) }
 }
 
 /// Drops the errors that NamespacedCloudProfiles only inherit from a line that is reported already.
-fn drop_inherited_errors(errors: &mut Vec<Reported>, others: &[Reported]) {
+fn drop_inherited_errors(errors: &mut Vec<Finding>, others: &[Finding]) {
     let own = errors.iter().filter(|error| !error.inherited).chain(others);
     let mut reported: HashSet<_> = own.map(|error| (error.rule, error.place)).collect();
     errors.retain(|error| !error.inherited || reported.insert((error.rule, error.place)));

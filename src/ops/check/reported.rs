@@ -6,10 +6,9 @@ use std::sync::Arc;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::{ObjectKind, qualified_name};
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place};
 use crate::compare::impact::ImpactKind;
-use crate::compare::plan::{ChangeState, ComparedObject, Comparison, FieldEdit};
+use crate::compare::plan::{ChangeState, ChangedObject, Comparison, FieldEdit};
 use crate::linter::rules::provider::flavors_share_image;
 use crate::linter::rules::selection::{dropped_flavor, omitted_capability};
 use crate::linter::rules::yaml::unrendered_template;
@@ -27,19 +26,19 @@ pub(super) struct ReportedFindings {
 
 impl ReportedFindings {
     /// `existing` are the findings of deploying the base.
-    pub(super) fn new(comparison: &Comparison<'_>, existing: &[Reported]) -> Self {
-        let diff = &comparison.diff;
-        let problems = [&diff.refused, &diff.unreadable, &diff.unchecked].into_iter().flatten();
-        let problems = problems.chain(existing.iter().map(|finding| &**finding));
+    pub(super) fn new(comparison: &Comparison<'_>, existing: &[Finding]) -> Self {
+        let problems = [&comparison.refused, &comparison.unreadable].into_iter().flatten();
+        let problems = problems.chain(comparison.unchecked()).chain(existing);
         let placeholders = comparison.diagnostics.list_notes(CoverageGap::Placeholder);
         Self {
             assessed_shoots: list_assessed_shoots(comparison),
             problems: problems.map(identify).collect(),
-            notes: diff.notes.iter().map(identify).collect(),
+            notes: comparison.notes().map(identify).collect(),
             files_with_placeholders: placeholders.map(|note| note.place.file).collect(),
             compared_profiles: comparison
-                .objects()
-                .filter(|object| object.details.profile.is_some())
+                .objects
+                .iter()
+                .filter(|object| object.profile.is_some())
                 .map(|object| {
                     (Arc::clone(object.item.subject()), list_touched_machine_types(object))
                 })
@@ -48,7 +47,7 @@ impl ReportedFindings {
     }
 
     /// Whether a finding in a manifest is about the admission of a Shoot that has been assessed.
-    pub(super) fn covers_admission(&self, finding: &Reported) -> bool {
+    pub(super) fn covers_admission(&self, finding: &Finding) -> bool {
         (matches!(finding.origin, Origin::Admission | Origin::Provider)
             || rules::role(finding.rule) == Some(RuleRole::Unchecked))
             && finding.subject.kind() == ObjectKind::Shoot.as_str()
@@ -57,7 +56,7 @@ impl ReportedFindings {
 
     /// Whether a warning compares the entries of an edited profile with each other, and the comparison
     /// with the base says more. It covers the versions that the change touches, and blames no other entry.
-    pub(super) fn supersedes(&self, finding: &Reported) -> bool {
+    pub(super) fn supersedes(&self, finding: &Finding) -> bool {
         let Some(touched) = self.compared_profiles.get(&finding.subject) else {
             return false;
         };
@@ -67,23 +66,22 @@ impl ReportedFindings {
     }
 
     /// `finding` must have been traced to its source.
-    pub(super) fn has_problem(&self, finding: &Reported) -> bool {
+    pub(super) fn has_problem(&self, finding: &Finding) -> bool {
         self.problems.contains(&identify(finding))
     }
 
     /// `finding` must have been traced to its source.
-    pub(super) fn has_note(&self, finding: &Reported) -> bool {
+    pub(super) fn has_note(&self, finding: &Finding) -> bool {
         self.notes.contains(&identify(finding))
             || finding.rule == unrendered_template::RULE.name
                 && self.files_with_placeholders.contains(&finding.place.file)
     }
 }
 
-fn list_touched_machine_types(object: ComparedObject<'_>) -> HashSet<String> {
-    let additions =
-        object.details.changes.iter().filter(|change| change.kind() == ImpactKind::Added);
+fn list_touched_machine_types(object: &ChangedObject<'_>) -> HashSet<String> {
+    let additions = object.impacts.iter().filter(|change| change.kind() == ImpactKind::Added);
     let added = additions.flat_map(|change| &change.machine_types).map(|name| (*name).to_owned());
-    let edited = object.details.other_edits.iter().filter_map(FieldEdit::find_selection_entry);
+    let edited = object.other_edits.iter().filter_map(FieldEdit::find_selection_entry);
     added.chain(edited.map(|(_, name)| name)).collect()
 }
 
@@ -93,7 +91,7 @@ fn identify(finding: &Finding) -> (&'static str, Place) {
 
 fn list_assessed_shoots(comparison: &Comparison<'_>) -> HashSet<(FileId, String)> {
     let mut shoots = HashSet::new();
-    for object in comparison.objects() {
+    for object in &comparison.objects {
         if object.item.object.kind == ObjectKind::Shoot && object.state == ChangeState::Changed {
             shoots.insert((object.item.file, object.item.object.qualified()));
         }
@@ -102,12 +100,8 @@ fn list_assessed_shoots(comparison: &Comparison<'_>) -> HashSet<(FileId, String)
                 object.lost.shoots.iter().map(|shoot| (shoot.file, shoot.object.qualified())),
             );
         }
-        let pools = object
-            .details
-            .risks
-            .iter()
-            .filter(|risk| risk.date.is_none())
-            .flat_map(|risk| &risk.pools);
+        let pools =
+            object.risks.iter().filter(|risk| risk.date.is_none()).flat_map(|risk| &risk.pools);
         shoots.extend(pools.map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))));
     }
     shoots

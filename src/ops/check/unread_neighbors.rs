@@ -3,7 +3,6 @@
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::references::{ReferenceTarget, ShootReference, may_be_deployed_as};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 
 /// One revision of an [`UnreadFile`]. It is empty if the file does not exist.
@@ -65,7 +64,7 @@ impl UnreadFile {
     }
 
     /// Returns a finding if a Shoot refers to an object that only this file defines, or did define.
-    pub(super) fn find_user(&self, neighbors: &Neighbors<'_>) -> Option<Reported> {
+    pub(super) fn find_user(&self, neighbors: &Neighbors<'_>) -> Option<Finding> {
         let mut targets = neighbors.shoots().flat_map(|shoot| neighbors.list_dependencies(shoot));
         let target = targets.find(|target| {
             // The removal of an object that the base has loaded is reported on its own.
@@ -81,19 +80,16 @@ impl UnreadFile {
         let help = "add its chart or kustomization to the `sources` of the landscape in \
                     .cpcap.yaml, or add the file to `exclude`";
         let place = target.owner.place(target.span);
-        Some(
-            Reported::without_rule(
+        Some(Finding {
+            subject: target.owner.subject(),
+            help: Some(help.to_owned()),
+            ..Finding::without_rule(
                 "check/unknown",
                 Severity::Warning,
                 Origin::Change,
                 place,
                 message,
             )
-            .map(|base| Finding {
-                subject: target.owner.subject(),
-                help: Some(help.to_owned()),
-                ..base
-            }),
-        )
+        })
     }
 }

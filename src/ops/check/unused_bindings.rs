@@ -9,7 +9,6 @@ use crate::analysis::neighbors::references::list_targets;
 use crate::analysis::neighbors::{Neighbors, ObjectIndex};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::reported::Reported;
 use crate::base::source::FileId;
 
 /// The code of a finding about a changed object of another kind than Shoots and profiles.
@@ -22,7 +21,7 @@ pub(super) fn find_unused_bindings<'a>(
     neighbors: &Neighbors<'a>,
     base: &ObjectIndex<'a>,
     used: &HashSet<(FileId, u32)>,
-) -> Vec<(Option<CoverageGap>, Reported)> {
+) -> Vec<(Option<CoverageGap>, Finding)> {
     let manifests = &neighbors.manifests;
     let mut edits = Vec::new();
     for kind in [CREDENTIALS_BINDING, SECRET_BINDING] {
@@ -64,16 +63,13 @@ fn report_binding(
     binding: InputObject<'_>,
     edit: &str,
     is_gap: bool,
-) -> (Option<CoverageGap>, Reported) {
+) -> (Option<CoverageGap>, Finding) {
     let message = format!("the binding {edit}, and no Shoot in the input uses it");
     let help = "to check the Shoots that use it, pass them with `--stored FILE` or `--live`";
     let place = binding.name_place();
     let finding =
-        Reported::without_rule(CHANGED_OBJECT, Severity::Warning, Origin::Change, place, message);
-    let finding = finding.map(|base| Finding {
-        subject: binding.subject(),
-        help: is_gap.then(|| help.to_owned()),
-        ..base
-    });
+        Finding::without_rule(CHANGED_OBJECT, Severity::Warning, Origin::Change, place, message);
+    let finding =
+        Finding { subject: binding.subject(), help: is_gap.then(|| help.to_owned()), ..finding };
     (is_gap.then_some(CoverageGap::UnusedBinding), finding)
 }

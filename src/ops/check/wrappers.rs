@@ -8,14 +8,13 @@ use crate::analysis::embedded::wrappers::{Wrapper, list_wrappers};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Sources};
 
 const CODE: &str = "check/wrapper-changed";
 const MAX_LISTED: usize = 3;
 
 /// Returns a finding for each edited wrapper, with the path of its first changed field.
-pub(super) fn find_wrapper_edits(request: CheckRequest<'_>) -> Vec<(String, Reported)> {
+pub(super) fn find_wrapper_edits(request: CheckRequest<'_>) -> Vec<(String, Finding)> {
     let old = list_changed_wrappers(request.old, request.new, request.sources);
     if old.is_empty() {
         return Vec::new();
@@ -43,8 +42,8 @@ pub(super) fn find_wrapper_edits(request: CheckRequest<'_>) -> Vec<(String, Repo
         let place = Place { file: *file, span };
         let help = Some("review what its controller does with the new value".to_owned());
         let finding =
-            Reported::without_rule(CODE, Severity::Warning, Origin::Change, place, message);
-        Some((first.to_owned(), finding.map(|base| Finding { help, ..base })))
+            Finding::without_rule(CODE, Severity::Warning, Origin::Change, place, message);
+        Some((first.to_owned(), Finding { help, ..finding }))
     };
     new.iter().filter_map(report).collect()
 }

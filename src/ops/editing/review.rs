@@ -115,14 +115,14 @@ impl EditedFiles {
 pub(crate) fn find_rejections<'a>(
     assessment: &Assessment<'a>,
 ) -> impl Iterator<Item = &'a Finding> + use<'a> {
-    let diff = &assessment.comparison.diff;
-    let edited: Vec<_> = diff
+    let edited: Vec<_> = assessment
+        .comparison
         .objects
         .iter()
         .filter(|object| object.state == ChangeState::Changed)
         .map(|object| object.item.subject())
         .collect();
-    diff.refused.iter().filter(move |error| {
+    assessment.comparison.refused.iter().filter(move |error| {
         edited.iter().any(|subject| {
             error.subject.kind == subject.kind && error.subject.qualified() == subject.qualified()
         })

@@ -68,8 +68,7 @@ fn lint_edited(input: InputFile, edits: &[Edit], job: &LintJob<'_>) -> Vec<Findi
         settings: &settings,
         budget: job.budget,
     };
-    let run = files.lint(None);
-    let mut findings = run.finish().0.findings;
+    let mut findings = files.lint(None).findings;
     findings.retain(|finding| finding.place.file == input.file);
     let restore = |place: &mut Place| {
         if place.file == input.file {

@@ -2,7 +2,7 @@
 //!
 //! `linter` runs the rules. If there are stored objects, `apply` then revises the rejections.
 
-pub mod fix;
+pub(crate) mod fix;
 mod fragments;
 mod offered_fixes;
 mod run;
@@ -15,7 +15,7 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::base::config::Settings;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{Implications, LintOutcome, SearchBudget};
+use crate::linter::lint::{LintOutcome, SearchBudget};
 
 use fix::FixJob;
 pub(crate) use run::LintFiles;
@@ -49,10 +49,10 @@ impl<'a> LintJob<'a> {
 }
 
 /// Lints a landscape, for its own Gardener release and for the target of an upgrade.
-pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Implications) {
+pub(crate) fn lint_landscape(job: &LintJob<'_>) -> LintOutcome {
     let LintJob { sources, primary, context, old, settings, .. } = *job;
-    let (mut outcome, mut implications) = job.files().lint(job.coverage).finish();
-    upgrade::add_upgrade_findings(&mut outcome, &mut implications, job);
+    let mut outcome = job.files().lint(job.coverage);
+    upgrade::add_upgrade_findings(&mut outcome, job);
     scope::remove_other_shoots(&mut outcome, job);
     if job.is_reported {
         let files = &fixable_files(primary, old, sources);
@@ -61,7 +61,7 @@ pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Implications) {
         offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes, job.budget);
         fragments::add_fragment_findings(&mut outcome, job);
     }
-    (outcome, implications)
+    outcome
 }
 
 /// Returns the files that may be fixed. Excludes the manifests that a plain file embeds, and

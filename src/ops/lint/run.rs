@@ -5,7 +5,7 @@ use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::apply::revise_findings;
 use crate::base::config::Settings;
 use crate::base::source::Sources;
-use crate::linter::lint::{LintRequest, LintRun, SearchBudget};
+use crate::linter::lint::{LintOutcome, LintRequest, SearchBudget};
 
 /// The files of a run, before they are parsed.
 #[derive(Clone, Copy)]
@@ -22,18 +22,18 @@ pub(crate) struct LintFiles<'a> {
 
 impl LintFiles<'_> {
     /// Lints for a report. `coverage` records what the machine catalogs verify.
-    pub(crate) fn lint(self, coverage: Option<&CoverageRecorder>) -> LintRun {
+    pub(crate) fn lint(self, coverage: Option<&CoverageRecorder>) -> LintOutcome {
         self.parse(|request| {
             LintRequest { coverage, ..request.tracing_causes() }.run_with(&revise_findings)
         })
     }
 
     /// Lints to verify an edit, without asking which findings follow from others.
-    pub(crate) fn lint_without_trials(self) -> LintRun {
+    pub(crate) fn lint_without_trials(self) -> LintOutcome {
         self.parse(|request| request.run_with(&revise_findings))
     }
 
-    fn parse(self, run: impl FnOnce(LintRequest<'_>) -> LintRun) -> LintRun {
+    fn parse(self, run: impl FnOnce(LintRequest<'_>) -> LintOutcome) -> LintOutcome {
         let files =
             [self.input, self.context, self.old].map(|inputs| parse_files(self.sources, inputs));
         let [input, context, old] = files.each_ref().map(Vec::from_iter);

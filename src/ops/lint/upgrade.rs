@@ -2,12 +2,11 @@
 
 use super::LintJob;
 use crate::base::config::Settings;
-use crate::base::reported::{from_released, to_released};
 use crate::base::source::Sources;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
-use crate::linter::lint::{Implications, LintOutcome, sort_findings, take_upgrade_findings};
+use crate::linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
 use crate::ops::lint::run::LintFiles;
 
 /// A landscape after its upgrade to another Gardener release.
@@ -17,20 +16,16 @@ pub(crate) struct UpgradeTarget {
 }
 
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
-pub(super) fn add_upgrade_findings(
-    outcome: &mut LintOutcome,
-    implications: &mut Implications,
-    job: &LintJob<'_>,
-) {
+pub(super) fn add_upgrade_findings(outcome: &mut LintOutcome, job: &LintJob<'_>) {
     let inputs = [job.primary, job.context].concat();
     let mut stored = find_stored_upgrade_blockers(job.sources, &inputs, job.settings);
     if job.target.is_none() && stored.is_empty() {
         return;
     }
-    let mut findings = from_released(&outcome.findings);
+    let LintOutcome { findings, implications, .. } = outcome;
     if let Some(UpgradeTarget { sources, settings }) = &job.target {
         let mut target = LintFiles { sources, settings, ..job.files() }.lint(None);
-        let caused = take_upgrade_findings(&findings, &mut target.findings, sources.deployment());
+        let caused = take_upgrade_findings(findings, &mut target.findings, sources.deployment());
         implications.add_upgrade(&caused, &target.implications);
         findings.extend(caused);
         let before = (job.sources, job.settings);
@@ -38,8 +33,7 @@ pub(super) fn add_upgrade_findings(
         implications.add_upgrade(&caused, &target.implications);
         stored.extend(caused);
     }
-    add_stored_findings(&mut findings, stored);
-    sort_findings(&mut findings, job.sources);
-    outcome.findings = to_released(findings);
+    add_stored_findings(findings, stored);
+    sort_findings(findings, job.sources);
     outcome.recount();
 }

@@ -27,16 +27,18 @@ use crate::linter::lint::ValidatedProfiles;
 
 /// The forecast for the Shoots in the input, or for its profiles.
 #[derive(Debug, Default)]
-pub(crate) struct FleetForecast<'v> {
+#[non_exhaustive]
+pub struct MaintenanceForecast<'v> {
+    /// What `cpcap maintain --format json` prints.
     pub report: MaintainReport<'v>,
     /// One entry for each Shoot in `report`.
-    pub shoots: Vec<SimulatedShoot<'v>>,
+    pub(crate) shoots: Vec<SimulatedShoot<'v>>,
     /// The profiles of the Shoots, or those in `report`.
-    pub profiles: HashSet<ObjectId<'v>>,
+    pub(crate) profiles: HashSet<ObjectId<'v>>,
     /// The objects that could not be simulated.
     pub unanswered: Vec<UnresolvedShoot<'v>>,
     /// The answers that depend on an error in a profile.
-    pub unknown: Vec<UnknownAnswer>,
+    pub(crate) unknown: Vec<UnknownAnswer>,
 }
 
 /// What a report needs to know about a Shoot besides its [`ShootForecast`].
@@ -66,7 +68,7 @@ pub(crate) fn simulate_shoots<'v, 'a>(
     snapshot: &'v Snapshot<'a>,
     validated: &ValidatedProfiles<'a>,
     options: ForecastOptions,
-) -> FleetForecast<'v> {
+) -> MaintenanceForecast<'v> {
     link_reused_bindings(snapshot);
     let shoots = snapshot.input.items.iter().filter(|item| item.is_shoot());
     let shoots: Vec<_> = shoots.map(|item| (item, snapshot.locate_shoot_profile(item))).collect();
@@ -78,7 +80,7 @@ pub(crate) fn simulate_shoots<'v, 'a>(
         |[profile], group| simulate_group(group, profile, snapshot, validated, options),
     );
     let profiles = snapshot.list_shoot_profiles().map(DecodedObject::object_id).collect();
-    let mut forecast = FleetForecast { profiles, ..FleetForecast::default() };
+    let mut forecast = MaintenanceForecast { profiles, ..MaintenanceForecast::default() };
     for result in results {
         match result {
             ShootResult::Simulated(report, shoot) => {
@@ -92,7 +94,7 @@ pub(crate) fn simulate_shoots<'v, 'a>(
     forecast
 }
 
-impl FleetForecast<'_> {
+impl MaintenanceForecast<'_> {
     /// Returns [`Self::profiles`] in the order of the objects, without those that lack their parent.
     pub(crate) fn list_profiles<'a>(&self, snapshot: &Snapshot<'a>) -> Vec<ProfileObjects<'a>> {
         let objects = snapshot.objects().iter();
@@ -170,7 +172,7 @@ pub(crate) fn simulate_profiles<'v, 'a>(
     validated: &ValidatedProfiles<'a>,
     now: Time,
     range: (Time, Time),
-) -> FleetForecast<'v> {
+) -> MaintenanceForecast<'v> {
     let mut profiles = Vec::new();
     let mut unanswered = Vec::new();
     let items = snapshot.input.items.iter().filter(|item| !item.is_shoot());
@@ -200,7 +202,7 @@ pub(crate) fn simulate_profiles<'v, 'a>(
         let report = profile::forecast_profile(&valid, &maintenance, now, range, snapshot.sources);
         (Some(report), unknown)
     });
-    let mut forecast = FleetForecast { unanswered, ..FleetForecast::default() };
+    let mut forecast = MaintenanceForecast { unanswered, ..MaintenanceForecast::default() };
     for (profile, result) in profiles.into_iter().zip(results) {
         let (report, unknown) = result.unwrap_or_default();
         forecast.profiles.extend(report.is_some().then(|| profile.item.object_id()));
@@ -223,7 +225,7 @@ fn remove_invalid_upgrades<'a>(
 /// Builds the calendar of each profile, or says which error it depends on.
 pub(crate) fn build_calendars<'a>(
     snapshot: &Snapshot<'a>,
-    forecast: &FleetForecast<'_>,
+    forecast: &MaintenanceForecast<'_>,
     validated: &ValidatedProfiles<'a>,
     now: Time,
     range: (Time, Time),

@@ -38,18 +38,17 @@ pub(crate) use calendar::{
 };
 pub(crate) use cleanup::{SettingChange, WindowCleanup, list_cleanups};
 pub(crate) use flavor_names::FlavorNames;
-pub(crate) use fleet::{
-    FleetForecast, SimulatedShoot, build_calendars, simulate_profiles, simulate_shoots,
-};
+pub use fleet::MaintenanceForecast;
+pub(crate) use fleet::{SimulatedShoot, build_calendars, simulate_profiles, simulate_shoots};
 pub(crate) use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;
-pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoot, forecast_shoots};
+pub use simulation::{forecast_profiles, forecast_shoots};
 pub(crate) use variants::{UnbootableTarget, VARIANT_REMARK, VariantChange};
 pub(crate) use windows::FleetSimulator;
 
 /// The version of the JSON format. Adding fields does not change it.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The location of an object.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
@@ -79,6 +78,7 @@ codes!(SimulationMode { Self::Next => "next", Self::Timeline => "timeline", Self
 /// The output of `cpcap maintain --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[non_exhaustive]
 pub struct MaintainReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
@@ -421,7 +421,7 @@ pub struct MissingUpgradePath<'a> {
 impl<'a> DocumentLocation<'a> {
     /// Returns the location of an object.
     #[must_use]
-    pub fn of(item: &DecodedObject<'_>, sources: &'a Sources) -> Self {
+    pub(crate) fn of(item: &DecodedObject<'_>, sources: &'a Sources) -> Self {
         Self {
             file: sources.get(item.file).name(),
             // An export is one List, whatever the position of the object in it.
@@ -439,7 +439,7 @@ impl Default for MaintainReport<'_> {
 impl ShootForecast<'_> {
     /// Whether a window fails, or selects a version without an image reference.
     #[must_use]
-    pub fn fails(&self) -> bool {
+    pub(crate) fn fails(&self) -> bool {
         self.windows.iter().any(|window| {
             window.fails || window.versions.iter().any(|version| version.moves_to_nothing)
         })
@@ -470,15 +470,3 @@ impl VersionForecast<'_> {
         self.outcome == UpdateOutcome::Fails
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AutoUpdateReport as Automatic, DocumentLocation as Place, FilterReport as FilterAnswer,
-    ForecastOptions as Asked, MaintenanceForecast as Maintained, MissingUpgradePath as StuckAnswer,
-    MissingVersionReport as Missing, ProfileForecast as ProfileAnswer,
-    ShootForecast as ShootAnswer, SimulationMode as Kind, UpdateCandidate as Candidate,
-    UpdateOutcome as Step, VersionComponent as VersionOf, VersionDetails as Side,
-    VersionForecast as VersionAnswer, WindowForecast as WindowAnswer,
-    forecast_profiles as profiles, forecast_shoot as shoot, forecast_shoots as shoots,
-};

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::nodes::{list_node_actions, running_pools};
-use super::{FleetForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
+use super::{MaintenanceForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
@@ -40,7 +40,7 @@ pub(crate) struct NodesOnDate {
     pub shoots: usize,
 }
 
-impl<'v> FleetForecast<'v> {
+impl<'v> MaintenanceForecast<'v> {
     /// Lists each pool once for each window that updates it, with the strongest action.
     pub(crate) fn pool_updates(&'v self) -> Vec<PoolUpdate<'v>> {
         let mut updates = Vec::new();

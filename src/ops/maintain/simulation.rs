@@ -1,44 +1,14 @@
 //! The library's entry points for maintenance forecasts.
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::analysis::landscape::Landscape;
 use crate::base::config::ProviderRules;
-use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::gardener::shoot::ShootError;
 use crate::linter::lint::ValidatedProfiles;
 use crate::ops::maintain::{
-    FleetSimulator, ForecastOptions, MaintainReport, ShootForecast, SimulatedShoot,
-    simulate_profiles, simulate_shoots,
+    ForecastOptions, MaintenanceForecast, simulate_profiles, simulate_shoots,
 };
-
-/// The result of [`forecast_shoots`] and [`forecast_profiles`].
-#[derive(Debug)]
-pub struct MaintenanceForecast<'v> {
-    /// The report.
-    pub report: MaintainReport<'v>,
-    /// The profiles involved.
-    pub profiles: Vec<&'v EffectiveProfile<'v>>,
-    /// The simulated Shoots, each with its defaulting errors.
-    pub shoots: Vec<(&'v DecodedObject<'v>, Vec<ShootError<'v>>)>,
-    /// The objects that could not be simulated.
-    pub unanswered: Vec<UnresolvedShoot<'v>>,
-}
-
-/// Simulates the maintenance of a Shoot. `stored` is the Shoot after defaulting.
-#[must_use]
-pub fn forecast_shoot<'v>(
-    item: &'v DecodedObject<'v>,
-    stored: &Shoot<'v>,
-    profile: &'v PreparedProfile<'v>,
-    options: ForecastOptions,
-    sources: &'v Sources,
-) -> ShootForecast<'v> {
-    FleetSimulator::new(options, sources).forecast(item, stored, profile)
-}
 
 /// Simulates the maintenance of all Shoots in `landscape`, resolving references in `context` too.
 /// The result borrows temporary data, so it is passed to `consume`.
@@ -89,20 +59,7 @@ pub fn forecast_shoots<T>(
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, context, sources, rules);
-    let forecast = simulate_shoots(&snapshot, &ValidatedProfiles::default(), options);
-    let referred = snapshot.referred();
-    let matchers = referred.matchers(snapshot.preview);
-    let prepared = PreparedProfile::all(&matchers, options.start);
-    let shoots = forecast.shoots.iter().filter_map(|SimulatedShoot { item, .. }| {
-        let profile = PreparedProfile::of(item, (referred, snapshot.ties()), &prepared).ok()?;
-        Some((*item, profile.stored(&item.shoot()?).mutation))
-    });
-    consume(&MaintenanceForecast {
-        profiles: referred.profiles().map(|(_, effective)| effective).collect(),
-        shoots: shoots.collect(),
-        report: forecast.report,
-        unanswered: forecast.unanswered,
-    })
+    consume(&simulate_shoots(&snapshot, &ValidatedProfiles::default(), options))
 }
 
 /// Lists each profile's classification changes within the inclusive `range`, and the versions that
@@ -116,12 +73,5 @@ pub fn forecast_profiles<T>(
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, context, sources, rules);
-    let forecast = simulate_profiles(&snapshot, &ValidatedProfiles::default(), now, range);
-    let profiles = forecast.list_profiles(&snapshot).into_iter();
-    consume(&MaintenanceForecast {
-        profiles: profiles.filter_map(|profile| snapshot.keep_effective(profile.item)).collect(),
-        shoots: Vec::new(),
-        report: forecast.report,
-        unanswered: forecast.unanswered,
-    })
+    consume(&simulate_profiles(&snapshot, &ValidatedProfiles::default(), now, range))
 }

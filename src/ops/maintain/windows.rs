@@ -38,16 +38,6 @@ impl<'v> FleetSimulator<'v> {
         Self { options, sources, profiles: BTreeMap::new() }
     }
 
-    /// `shoot` is the Shoot of `item` after defaulting.
-    pub(crate) fn forecast(
-        &mut self,
-        item: &'v DecodedObject<'v>,
-        shoot: &Shoot<'v>,
-        profile: &'v PreparedProfile<'v>,
-    ) -> ShootForecast<'v> {
-        self.forecast_with_remarks(item, shoot, profile).0
-    }
-
     /// Also returns the updates that do not suit the hardware of a pool.
     pub(crate) fn forecast_with_remarks(
         &mut self,

@@ -10,7 +10,7 @@ impl QueryResult<'_, '_, '_> {
     /// Returns whether a new worker pool can use any requested combination, or whether the bastion
     /// can start.
     #[must_use]
-    pub fn any_compatible(&self) -> bool {
+    pub(crate) fn any_compatible(&self) -> bool {
         MappedResult::new(self, None).any_compatible()
     }
 }

@@ -28,7 +28,7 @@ pub(crate) use bastion::ResolvedBastion;
 pub(crate) use grouping::HardwareSplit;
 pub(crate) use invalid_entries::find_fatal_error;
 pub(crate) use mapped::MappedResult;
-pub use query::{ArtifactContext, MatchQuery, QueryResult};
+pub(crate) use query::{ArtifactContext, MatchQuery, QueryResult};
 pub(crate) use result::{MatchResult, MatchVerdict};
 pub(crate) use unknown_names::{MatchError, NameLookup, require_known_names};
 pub(crate) use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};

@@ -14,7 +14,7 @@ use crate::ops::match_::{MatchOptions, ProfileMatch};
 
 /// The parameters of a query.
 #[derive(Clone, Copy, Debug)]
-pub struct MatchQuery<'q> {
+pub(crate) struct MatchQuery<'q> {
     /// Whether machine types, images or both were requested.
     pub asked: QueriedSide,
     /// The requested version or version prefix.
@@ -31,7 +31,7 @@ pub struct MatchQuery<'q> {
 
 /// The context for artifact lookups.
 #[derive(Clone, Copy, Debug)]
-pub struct ArtifactContext<'m, 'a, 't> {
+pub(crate) struct ArtifactContext<'m, 'a, 't> {
     /// Looks artifacts up in `providerConfig`.
     pub catalog: &'m Catalog<'a, 't>,
     /// The requested regions, or all regions of the profile.
@@ -42,7 +42,7 @@ pub struct ArtifactContext<'m, 'a, 't> {
 
 /// What Gardener does with the requested entries of one profile.
 #[derive(Debug)]
-pub struct QueryResult<'m, 'a, 't> {
+pub(crate) struct QueryResult<'m, 'a, 't> {
     /// The name of the profile.
     pub name: ProfileName<'m>,
     /// The field path of the displayed spec.
@@ -101,7 +101,7 @@ impl<'m, 'a, 't> QueryResult<'m, 'a, 't> {
     /// Runs the query. `written` is the profile before defaulting, and `entries` holds the entries
     /// that match the requested names.
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         (profile, written): (&'m EffectiveProfile<'t>, &'a CloudProfile<'t>),
         (matcher, catalog): (&'m Matcher<'a, 't>, Option<&'m Catalog<'a, 't>>),
         entries: ResolvedQuery,

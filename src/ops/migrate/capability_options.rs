@@ -12,7 +12,7 @@ use crate::gardener::matching::NamePattern;
 
 /// A capability with its values, the preferred one first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CapabilitySpec {
+pub(crate) struct CapabilitySpec {
     /// Its name.
     pub name: String,
     /// Its values.
@@ -21,7 +21,7 @@ pub struct CapabilitySpec {
 
 /// Assigns capability values to machine types.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CapabilityAssignment {
+pub(crate) struct CapabilityAssignment {
     /// The capability's name.
     pub axis: String,
     /// The assigned values.
@@ -35,7 +35,7 @@ impl CapabilitySpec {
     ///
     /// # Errors
     /// Fails on invalid syntax, or if the API server would reject the capability.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         parse_capability(text).map_err(|error| error.to_string())
     }
 
@@ -66,7 +66,7 @@ impl CapabilityAssignment {
     ///
     /// # Errors
     /// Fails on invalid syntax.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         parse_assignment(text).map_err(|error| error.to_string())
     }
 }

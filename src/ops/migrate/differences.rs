@@ -47,7 +47,7 @@ pub enum DifferenceCause {
 
 impl DifferenceCause {
     #[must_use]
-    pub fn words(self) -> &'static str {
+    pub(crate) fn words(self) -> &'static str {
         match self {
             Self::Fit => "the image version's compatibility has changed",
             Self::Offer => "`providerConfig` maps it to a different image",
@@ -74,7 +74,7 @@ impl DifferenceCause {
     /// Whether the change is an improvement or was requested. It passes verification only if the
     /// combination did not run before.
     #[must_use]
-    pub fn is_wanted(self) -> bool {
+    pub(crate) fn is_wanted(self) -> bool {
         matches!(self, Self::LostInMerge | Self::United | Self::Catalog)
     }
 }

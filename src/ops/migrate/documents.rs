@@ -34,7 +34,7 @@ impl<'a> FileRevision<'a> {
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]
-pub struct MigrationInputs<'s> {
+pub(crate) struct MigrationInputs<'s> {
     pub sources: &'s Sources,
     pub inputs: &'s [InputFile],
     /// The files that only provide parents and Shoots.

@@ -8,7 +8,7 @@ use crate::base::finding::Finding;
 
 /// Why a profile cannot be migrated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MigrationFailure {
+pub(crate) struct MigrationFailure {
     /// The reason, as a sentence.
     pub why: MigrationErrorMessage,
     /// Details to print on separate lines.

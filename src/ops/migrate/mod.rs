@@ -27,25 +27,25 @@ mod types;
 mod unsupported;
 mod verification;
 
+pub use documents::FileRevision;
 use std::collections::BTreeSet;
 
-pub use capability_options::{CapabilityAssignment, CapabilitySpec};
-pub use differences::{ArtifactDifference, DifferenceCause};
-pub use documents::{FileRevision, MigrationInputs};
-pub use failure::MigrationFailure;
+pub(crate) use capability_options::{CapabilityAssignment, CapabilitySpec};
+pub(crate) use differences::{ArtifactDifference, DifferenceCause};
+pub(crate) use documents::MigrationInputs;
+pub(crate) use failure::MigrationFailure;
 pub(crate) use image_options::ImageAssignment;
 pub(crate) use pairs::{PairGroup, PairSummary};
-pub use plan::plan_migration;
-pub(crate) use plan::plan_with_details;
+pub(crate) use plan::plan_migration;
+pub use pools::PoolChange;
+pub use pools::PoolImageResult;
+pub(crate) use pools::PoolVerification;
 pub(crate) use pools::VariantSwitch;
-pub use pools::{PoolChange, PoolImageResult, PoolVerification};
 pub(crate) use progress::{
     CapabilityProgress, ProfileProgress, Remark, ValueReason, review_progress,
 };
-pub use stages::MigrationStage;
-pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
-pub(crate) use types::{DetailedPlan, MigrationOptions};
-pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
+pub(crate) use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
+pub(crate) use types::{MigrationPlan, MigrationRequest, ProfileMigration};
 pub(crate) use unsupported::list_unsupported_profiles;
 pub(crate) use verification::exceeds_apply_limit;
 pub use verification::{MigrationVerification, VerificationRequest, prove};
@@ -63,7 +63,7 @@ use steps::ProfileMigrator;
 
 /// The steps of a migration, in rollout order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum MigrationStep {
+pub(crate) enum MigrationStep {
     /// Adds `spec.machineCapabilities`.
     Vocabulary,
     MachineTypes,
@@ -75,12 +75,12 @@ pub enum MigrationStep {
 
 impl MigrationStep {
     /// All steps in order.
-    pub const ALL: [Self; 5] =
+    pub(crate) const ALL: [Self; 5] =
         [Self::Vocabulary, Self::MachineTypes, Self::Images, Self::Provider, Self::Finish];
 
     /// Its name on the command line and in JSON.
     #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Vocabulary => "vocabulary",
             Self::MachineTypes => "machine-types",
@@ -92,11 +92,11 @@ impl MigrationStep {
 }
 
 /// The steps to perform.
-pub type MigrationSteps = BTreeSet<MigrationStep>;
+pub(crate) type MigrationSteps = BTreeSet<MigrationStep>;
 
 /// The result of a migration.
 #[derive(Debug)]
-pub struct MigrationChanges {
+pub(crate) struct MigrationChanges {
     /// The edited file, or `None` if there is nothing to migrate.
     pub text: Option<String>,
     /// The capability definitions that were added.
@@ -114,7 +114,7 @@ pub struct MigrationChanges {
 }
 
 /// An error message.
-pub type MigrationErrorMessage = String;
+pub(crate) type MigrationErrorMessage = String;
 
 /// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent defines capabilities. `role`
 /// must match the object's kind.
@@ -198,16 +198,3 @@ fn migrate_profile(
         .into()
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ArtifactDifference as Difference, CapabilityAssignment as Given, CapabilitySpec as Axis,
-    CapabilitySuggestion as Suggestion, DifferenceCause as Cause, FileRevision as Text,
-    MigrationChanges as Migrated, MigrationErrorMessage as Refused, MigrationFailure as Refusal,
-    MigrationInputs as Texts, MigrationPlan as Plan, MigrationRequest as Request,
-    MigrationStage as Stage, MigrationStep as Step, MigrationSteps as Steps,
-    MigrationVerification as Proof, PoolImageResult as Got, PoolVerification as Pools,
-    ProfileMigration as Planned, SuggestionSelection as Suggested, VerificationRequest as Question,
-    VersionMerge as United, plan_migration as plan,
-};

@@ -21,7 +21,7 @@ use crate::ops::maintain::find_pool_artifact;
 
 /// The result of comparing all worker pools.
 #[derive(Debug)]
-pub struct PoolVerification {
+pub(crate) struct PoolVerification {
     /// How many Shoots were compared.
     pub shoots: usize,
     /// How many worker pools they have.
@@ -61,7 +61,7 @@ pub struct PoolImageResult {
 impl PoolVerification {
     /// Whether every change repairs a broken pool.
     #[must_use]
-    pub fn holds(&self) -> bool {
+    pub(crate) fn holds(&self) -> bool {
         self.changes.iter().all(PoolChange::fixes)
     }
 }

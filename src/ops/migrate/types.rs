@@ -2,7 +2,6 @@
 
 use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
 use super::image_options::ImageAssignment;
-use super::pairs::PairSummary;
 use super::pools::{PoolVerification, VariantSwitch};
 use super::stages::MigrationStage;
 use super::suggest::{CapabilitySuggestion, SuggestionSelection};
@@ -12,7 +11,7 @@ use crate::analysis::resolution::parents::as_namespaced;
 
 /// The user's choices for a migration.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct MigrationRequest<'r> {
+pub(crate) struct MigrationRequest<'r> {
     /// Additional capabilities to define.
     pub axes: &'r [CapabilitySpec],
     /// The capability values to assign to machine types.
@@ -24,12 +23,6 @@ pub struct MigrationRequest<'r> {
     pub stage: Option<MigrationStep>,
     /// Whether to migrate profiles that already have errors.
     pub force: bool,
-}
-
-/// A request with the options that its released type has no field for.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct MigrationOptions<'r> {
-    pub request: MigrationRequest<'r>,
     /// The only profile to migrate, apart from its children.
     pub profile: Option<&'r str>,
     /// The CloudProfiles to leave as they are, together with their children.
@@ -42,7 +35,7 @@ pub(crate) struct MigrationOptions<'r> {
     pub omits_harmless: bool,
 }
 
-impl MigrationOptions<'_> {
+impl MigrationRequest<'_> {
     pub(super) fn selects(self, item: &DecodedObject<'_>) -> bool {
         let parent = as_namespaced(item).map(|child| *child.parent.name);
         let root = parent.unwrap_or(*item.object.meta.name);
@@ -52,16 +45,14 @@ impl MigrationOptions<'_> {
 
     /// Whether `--drop-legacy` is the only option that asks for an edit.
     pub(super) fn only_drops_legacy(self) -> bool {
-        self.request.drop_legacy
-            && self.request.axes.is_empty()
-            && self.request.given.is_empty()
-            && self.request.suggested == SuggestionSelection::Nothing
+        self.drop_legacy
+            && self.axes.is_empty()
+            && self.given.is_empty()
+            && self.suggested == SuggestionSelection::Nothing
             && self.images.is_empty()
             && !self.has_catalog_option
     }
-}
 
-impl MigrationRequest<'_> {
     pub(super) fn capability_options(self) -> CapabilityOptions {
         CapabilityOptions {
             capabilities: self.axes.to_vec(),
@@ -72,19 +63,9 @@ impl MigrationRequest<'_> {
     }
 }
 
-/// A plan with what happens to the pairs of each of its profiles.
-pub(crate) struct DetailedPlan {
-    pub plan: MigrationPlan,
-    /// Parallel to the profiles of the plan.
-    pub pairs: Vec<PairSummary>,
-    /// How a forced migration harms the NamespacedCloudProfiles that are not migrated.
-    pub harmed_children: Vec<String>,
-    pub variant_switches: Vec<VariantSwitch>,
-}
-
 /// The result for all input files.
 #[derive(Debug)]
-pub struct MigrationPlan {
+pub(crate) struct MigrationPlan {
     /// The new contents of each input. A file is unchanged if any of its profiles cannot be
     /// migrated.
     pub texts: Vec<String>,
@@ -94,12 +75,15 @@ pub struct MigrationPlan {
     pub pools: Option<PoolVerification>,
     /// The inputs with profiles that cannot be migrated, and why.
     pub refused: Vec<(usize, MigrationFailure)>,
+    /// How a forced migration harms the NamespacedCloudProfiles that are not migrated.
+    pub harmed_children: Vec<String>,
+    pub(crate) variant_switches: Vec<VariantSwitch>,
 }
 
 impl MigrationPlan {
     /// Whether all profiles and worker pools pass verification.
     #[must_use]
-    pub fn holds(&self) -> bool {
+    pub(crate) fn holds(&self) -> bool {
         self.profiles.iter().all(ProfileMigration::holds)
             && self.pools.as_ref().is_none_or(PoolVerification::holds)
     }
@@ -107,7 +91,7 @@ impl MigrationPlan {
 
 /// A profile that was migrated.
 #[derive(Debug)]
-pub struct ProfileMigration {
+pub(crate) struct ProfileMigration {
     /// The position of its input.
     pub input: usize,
     /// The position of the input with the parent of a NamespacedCloudProfile.
@@ -131,7 +115,7 @@ pub struct ProfileMigration {
 impl ProfileMigration {
     /// Whether it passes verification. A stage only has to be valid as an update.
     #[must_use]
-    pub fn holds(&self) -> bool {
+    pub(crate) fn holds(&self) -> bool {
         self.proof.as_ref().is_none_or(|proof| {
             proof.holds_as_update() && (self.stage.is_some() || proof.create.is_empty())
         })

@@ -40,12 +40,7 @@ pub struct MigrationVerification {
     pub advice: Vec<String>,
     /// The bytes of the stored object, before and after.
     pub size: (u64, u64),
-}
-
-/// A verification with what its released type has no field for.
-pub(super) struct VerifiedMigration {
-    pub proof: MigrationVerification,
-    pub pairs: PairSummary,
+    pub(crate) pairs: PairSummary,
 }
 
 impl MigrationVerification {
@@ -112,7 +107,7 @@ impl VerificationSources {
             settings: &settings,
             budget: &SearchBudget::default(),
         };
-        files.lint_without_trials().into_outcome()
+        files.lint_without_trials()
     }
 }
 
@@ -156,7 +151,6 @@ pub fn prove(
     )
     .pop()
     .flatten()
-    .map(|verified| verified.proof)
 }
 
 /// Like [`prove`], for a given apply mode and for several profiles, whose parent is then read once.
@@ -166,7 +160,7 @@ pub(super) fn verify_migrations(
     options: VerificationOptions<'_>,
     apply_mode: ApplyMode,
     settings: &Settings,
-) -> Vec<Option<VerifiedMigration>> {
+) -> Vec<Option<MigrationVerification>> {
     let Some(mut revisions) = VerificationSources::new(requests) else {
         return Vec::new();
     };
@@ -206,7 +200,7 @@ pub(super) fn verify_migrations(
                 now: settings.now,
             },
         )?;
-        let proof = MigrationVerification {
+        Some(MigrationVerification {
             compared,
             with_artifact,
             differences,
@@ -214,8 +208,8 @@ pub(super) fn verify_migrations(
             create: describe_errors(&create),
             advice: collect_advice(&update, new_item),
             size: (old_item.size(), new_item.size()),
-        };
-        Some(VerifiedMigration { proof, pairs: summary })
+            pairs: summary,
+        })
     };
     visit_merged(
         [&snapshots.old, &snapshots.new],

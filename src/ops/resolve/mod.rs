@@ -5,6 +5,7 @@ mod flavors;
 mod shoots;
 mod write;
 
+pub use shoots::resolve;
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
@@ -26,12 +27,12 @@ use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolS
 use crate::ops::maintain::{DocumentLocation, find_pool_reference};
 
 pub(crate) use flavors::PoolFlavor;
-pub(crate) use shoots::{ResolvedFleet, resolve_fleet, resolve_single_shoot};
-pub use shoots::{ResolvedShoots, resolve, resolve_snapshot};
-pub use write::WriteDefaultsError;
+pub use shoots::ResolvedFleet;
+pub(crate) use shoots::{resolve_fleet, resolve_single_shoot};
 
 /// A Shoot after defaulting.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct ResolvedShoot<'v> {
     /// The decoded object.
     pub item: &'v DecodedObject<'v>,
@@ -280,7 +281,7 @@ impl<'v> ResolvedShoot<'v> {
     /// Returns the flavor that the pool at this index gets in the Shoot's region. It differs from
     /// [`ResolvedPool::flavor`] if the preferred flavor has no artifact there.
     #[must_use]
-    pub fn used_flavor(&self, pool: usize) -> Option<SelectionOutcome> {
+    pub(crate) fn used_flavor(&self, pool: usize) -> Option<SelectionOutcome> {
         match self.pool_flavor(pool).and_then(|flavor| flavor.fallback) {
             Some(fallback) => Some(SelectionOutcome::One(fallback.used)),
             None => self.pools.get(pool)?.flavor.cloned(),
@@ -306,11 +307,3 @@ fn format_relative_path(filled: &DefaultedField<'_>) -> String {
     };
     filled.path.iter().skip(skipped).map(name).collect::<Vec<_>>().join(".")
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AdmissionResult as Admitted, ResolvedPool as PoolView, ResolvedShoot as ShootView,
-    ResolvedShoots as Resolved, ResolvedValue as Value, ShootRejection as Refusal,
-    UnknownAdmission as Unknown, WriteDefaultsError as NotWritten,
-};

@@ -29,17 +29,6 @@ use crate::ops::resolve::{
     UnknownAdmission,
 };
 
-/// The result of [`resolve`].
-#[derive(Debug)]
-pub struct ResolvedShoots<'v> {
-    /// The profiles of the Shoots.
-    pub profiles: Vec<&'v EffectiveProfile<'v>>,
-    /// The resolved Shoots, in input order.
-    pub shoots: Vec<ResolvedShoot<'v>>,
-    /// The reasons why other Shoots could not be resolved.
-    pub unanswered: Vec<UnresolvedShoot<'v>>,
-}
-
 /// Applies defaulting and admission to Shoots. `files` is `[input, context]`. The result borrows
 /// intermediate data, so it is passed to a callback instead of being returned.
 ///
@@ -77,33 +66,23 @@ pub fn resolve<T>(
     sources: &Sources,
     files: [&[ParsedFile<'_>]; 2],
     settings: &Settings,
-    consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
+    consume: impl FnOnce(&ResolvedFleet<'_>) -> T,
 ) -> T {
     let manifests = Manifests::with_preview(files[0], files[1], settings.preview);
-    resolve_snapshot(&manifests.snapshot(sources, &settings.provider_rules), settings, consume)
-}
-
-/// Like [`resolve`], for objects that are already decoded.
-pub fn resolve_snapshot<T>(
-    snapshot: &Snapshot<'_>,
-    settings: &Settings,
-    consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
-) -> T {
-    let flavors = Pool::default();
-    let ResolvedFleet { shoots, unanswered, .. } =
-        resolve_fleet(snapshot, &ValidatedProfiles::default(), settings, &flavors);
-    let profiles = snapshot.referred().profiles().map(|(_, effective)| effective).collect();
-    consume(&ResolvedShoots { profiles, shoots, unanswered })
+    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+    consume(&resolve_fleet(&snapshot, &ValidatedProfiles::default(), settings, &Pool::default()))
 }
 
 /// The Shoots in the input, in their order.
 #[derive(Default)]
-pub(crate) struct ResolvedFleet<'v> {
+#[non_exhaustive]
+pub struct ResolvedFleet<'v> {
+    /// The resolved Shoots.
     pub shoots: Vec<ResolvedShoot<'v>>,
     /// The reasons why other Shoots could not be resolved.
     pub unanswered: Vec<UnresolvedShoot<'v>>,
     /// The Shoots that depend on an error in their profile.
-    pub unknown: Vec<UnknownAnswer>,
+    pub(crate) unknown: Vec<UnknownAnswer>,
 }
 
 /// Resolves all Shoots in the input. The result borrows its flavor selections from `flavors`.

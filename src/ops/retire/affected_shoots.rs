@@ -20,9 +20,13 @@ pub(crate) struct AffectedShoots<'s, 'a> {
     pub(super) shoots: Vec<AffectedShoot<'a>>,
 }
 
-pub(super) struct AffectedShoot<'a> {
+/// A Shoot that uses the entry.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct AffectedShoot<'a> {
+    /// The manifest.
     pub item: &'a DecodedObject<'a>,
-    pub profiles: Revisions<&'a DecodedObject<'a>>,
+    pub(super) profiles: Revisions<&'a DecodedObject<'a>>,
     /// Whether the control plane uses the entry.
     pub control_plane: bool,
     /// The worker pools that use the entry.

@@ -10,11 +10,11 @@ use crate::base::source::Sources;
 use crate::ops::editing::{EditedFiles, expiration_date, find_version};
 
 /// The default notice period of 90 days, in seconds.
-pub const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
+pub(crate) const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
 
 /// Rounds a time up to midnight UTC.
 #[must_use]
-pub fn next_midnight(time: Time) -> Time {
+pub(crate) fn next_midnight(time: Time) -> Time {
     let is_later = time.unix().rem_euclid(SECONDS_PER_DAY) > 0;
     let days = time.day() + i64::from(is_later);
     Time::from_unix(days.saturating_mul(SECONDS_PER_DAY))
@@ -23,7 +23,7 @@ pub fn next_midnight(time: Time) -> Time {
 /// Returns the profile's file with the version deprecated and expiring on `date`. Returns `None` if
 /// it already expires, cannot be edited, or would be rejected.
 #[must_use]
-pub fn with_expiration_date(
+pub(crate) fn with_expiration_date(
     item: &DecodedObject<'_>,
     entry: EntryKey<'_>,
     date: Time,

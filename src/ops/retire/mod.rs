@@ -7,33 +7,31 @@ mod expiring;
 mod forecast;
 mod next_edit;
 mod plan;
-mod released;
 mod removal;
 mod selection;
 mod stray_names;
 mod upgrade_paths;
 mod usage;
 
+pub use affected_shoots::AffectedShoot;
 pub(crate) use affected_shoots::AffectedShoots;
 pub(super) use deprecation::{build_stages, deprecate_version};
-pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
+pub(crate) use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 pub(crate) use forecast::{ShootOutlook, UserForecast};
 pub(crate) use plan::plan_retirement;
-pub use removal::EntryRemoval;
+pub(crate) use removal::EntryRemoval;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::projects::Projects;
-use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::EntryKey;
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Place, Sources};
-use crate::compare::plan::Diff;
+use crate::compare::plan::Comparison;
 pub use crate::ops::editing::EditInputs;
 use crate::ops::maintain::MissingUpgradePath;
 
@@ -66,6 +64,7 @@ pub enum RetirementState {
 
 /// A retirement plan.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct Retirement<'a> {
     /// The original and the edited files.
     pub sources: &'a Sources,
@@ -90,7 +89,7 @@ pub struct Retirement<'a> {
     /// The NamespacedCloudProfiles that list the entry too.
     pub children: Vec<&'a DecodedObject<'a>>,
     /// The Shoots that use it.
-    pub shoots: Vec<RetirementShoot<'a>>,
+    pub shoots: Vec<AffectedShoot<'a>>,
     /// The Shoots that use it, but whose maintenance cannot be simulated.
     pub unjudged: Vec<&'a DecodedObject<'a>>,
     /// The Shoots that may use it through a missing NamespacedCloudProfile.
@@ -132,7 +131,24 @@ pub struct Retirement<'a> {
     /// uses them.
     pub stuck: Vec<MissingUpgradePath<'a>>,
     /// The impact of the next edit, if there is one.
-    pub diff: Option<&'a Diff<'a>>,
+    pub diff: Option<&'a Comparison<'a>>,
+    /// The Shoots that lose their upgrade path, whether or not their version expires.
+    pub lost_upgrade_paths: Vec<String>,
+    /// Whether the entry belongs to a NamespacedCloudProfile whose parent lists it too.
+    pub is_override: bool,
+    /// The number of Shoots in the input that use the profile.
+    pub profile_shoots: usize,
+    /// Whether the next edit removes a version that is neither deprecated nor expired.
+    pub is_unannounced_removal: bool,
+    /// The Shoots whose maintenance fails because of the next edit.
+    pub failing_shoots: Vec<String>,
+    /// Whether the next edit breaks maintenance, even without known Shoots.
+    pub breaks_maintenance: bool,
+    /// Whether the next edit is not written by default.
+    pub needs_force: bool,
+    pub(crate) projects: Projects,
+    /// What the plan cannot say, because it would read an invalid entry of a profile.
+    pub(crate) unknown: Vec<UnknownAnswer>,
 }
 
 impl Retirement<'_> {
@@ -157,45 +173,8 @@ impl Retirement<'_> {
     }
 }
 
-/// The parts of a plan that [`Retirement`] does not hold.
-#[derive(Debug, Default)]
-pub(crate) struct RetirementDetails {
-    /// The Shoots that lose their upgrade path, whether or not their version expires.
-    pub lost_upgrade_paths: Vec<String>,
-    /// Whether the entry belongs to a NamespacedCloudProfile whose parent lists it too.
-    pub is_override: bool,
-    /// The number of Shoots in the input that use the profile.
-    pub profile_shoots: usize,
-    /// Whether the next edit removes a version that is neither deprecated nor expired.
-    pub is_unannounced_removal: bool,
-    /// The Shoots whose maintenance fails because of the next edit.
-    pub failing_shoots: Vec<String>,
-    /// Whether the next edit breaks maintenance, even without known Shoots.
-    pub breaks_maintenance: bool,
-    /// Whether the next edit is not written by default.
-    pub needs_force: bool,
-    pub projects: Projects,
-    /// What the plan cannot say, because it would read an invalid entry of a profile.
-    pub unknown: Vec<UnknownAnswer>,
-}
-
-/// A Shoot that uses the entry.
-#[derive(Debug)]
-pub struct RetirementShoot<'a> {
-    /// The manifest.
-    pub item: &'a DecodedObject<'a>,
-    /// The Shoot after defaulting.
-    pub stored: Shoot<'a>,
-    /// Its profile after deprecation.
-    pub profile: &'a PreparedProfile<'a>,
-    /// Whether the control plane uses the entry.
-    pub whole: bool,
-    /// The worker pools that use the entry.
-    pub pools: Vec<&'a str>,
-}
-
 /// An error message.
-pub type EditErrorMessage = String;
+pub(crate) type EditErrorMessage = String;
 
 /// Plans the retirement of an entry. The plan borrows temporary data, so it is passed to `report`.
 ///
@@ -242,8 +221,8 @@ pub fn retire<T>(
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
-    plan_retirement(inputs, request, (!request.replaces, None), settings, |plan, shoots, _, _| {
-        shoots.add_to(plan, settings.now, report)
+    plan_retirement(inputs, request, (!request.replaces, None), settings, |plan, _, _| {
+        report(&plan)
     })
     .map_err(|error| error.to_string())
 }
@@ -255,11 +234,3 @@ fn cloud_profile_spec<'i, 't>(item: &'i DecodedObject<'t>) -> Option<&'i CloudPr
         ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DEFAULT_NOTICE_SECONDS as NOTICE, EditErrorMessage as Refused, EditInputs as Texts,
-    EntryRemoval as Removal, RetireRequest as Request, RetirementShoot as Mover,
-    RetirementState as State, with_expiration_date as announced,
-};

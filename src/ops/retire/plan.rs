@@ -4,10 +4,7 @@ use super::next_edit::NextEdit;
 use super::selection::{find_parent, require_unambiguous, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
-use super::{
-    AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementState,
-    deprecation,
-};
+use super::{AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementState, deprecation};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::parse_files;
@@ -39,12 +36,7 @@ pub(crate) fn plan_retirement<T>(
     request: RetireRequest<'_>,
     (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
-    report: impl FnOnce(
-        Retirement<'_>,
-        &AffectedShoots<'_, '_>,
-        &RetirementDetails,
-        Option<&Assessment<'_>>,
-    ) -> T,
+    report: impl FnOnce(Retirement<'_>, &AffectedShoots<'_, '_>, Option<&Assessment<'_>>) -> T,
 ) -> Result<T, EditError> {
     let sources = inputs.sources;
     let entry = request.entry;
@@ -70,17 +62,10 @@ pub(crate) fn plan_retirement<T>(
     let version = find_version(merged, entry);
     let classification = version.map(|version| version.classification_at(now));
     let is_removable = edit.state == RetirementState::Removable && !edit.is_override;
-    let mut details = RetirementDetails {
-        is_override: edit.is_override,
-        profile_shoots: profile.shoots.len(),
-        is_unannounced_removal: is_removable
-            && edit.removal.is_some()
-            && classification.is_some_and(|current| {
-                current.is_active() && current != Classification::Deprecated
-            }),
-        projects: Projects::new(&files),
-        ..RetirementDetails::default()
-    };
+    let is_unannounced_removal = is_removable
+        && edit.removal.is_some()
+        && classification
+            .is_some_and(|current| current.is_active() && current != Classification::Deprecated);
 
     let deprecated = edit.text.as_ref().and_then(|_| edited.parse().pop());
     let new_files = files.iter().map(|file| match &deprecated {
@@ -92,30 +77,28 @@ pub(crate) fn plan_retirement<T>(
     let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
     // A manifest may refer to a profile that its stored Shoot does not use yet.
     link_reused_bindings(&new_snapshot);
-    if is_removable {
-        details.lost_upgrade_paths = find_lost_upgrade_paths(profile, entry, &snapshot, now);
-    }
+    let lost_upgrade_paths = if is_removable {
+        find_lost_upgrade_paths(profile, entry, &snapshot, now)
+    } else {
+        Vec::new()
+    };
     let (affected, skipped) = AffectedShoots::new(&usage, Revisions::new(&snapshot, &new_snapshot));
     let old_items = &snapshot.input.items;
     let new_items = &new_snapshot.input.items;
     let index = old_items.iter().position(|old| old.is_same_object(item));
     // The removal of an unused entry forces no update.
-    if edit.removal.is_none()
-        && let Some(new_item) = index.and_then(|index| new_items.get(index))
-    {
-        let profiles = Revisions::new(item, new_item);
-        details.unknown = affected.list_unknown_answers(profiles, entry, settings);
-    }
-    let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
+    let new_item = index.and_then(|index| new_items.get(index));
+    let unknown = new_item.filter(|_| edit.removal.is_none()).map_or_else(Vec::new, |new_item| {
+        affected.list_unknown_answers(Revisions::new(item, new_item), entry, settings)
+    });
+    let effective = new_item.and_then(|new_item| new_snapshot.profile_for(new_item).ok());
     let others = list_other_versions(merged, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
-    let file = item.file;
-    let span = deprecation::name_span(spec, entry);
     let retirement = Retirement {
         sources: &edited.sources,
         profile: item,
         entry,
-        place: Place { file, span },
+        place: Place { file: item.file, span: deprecation::name_span(spec, entry) },
         classification,
         expires: version.and_then(expiration_date),
         is_editable: edit.is_possible(),
@@ -128,7 +111,7 @@ pub(crate) fn plan_retirement<T>(
         removal: edit.removal,
         errors: edit.existing_errors,
         remaining: edit.remaining_errors,
-        shoots: Vec::new(),
+        shoots: affected.shoots.clone(),
         unjudged: skipped,
         is_open: usage.is_uncertain(),
         children: usage.children,
@@ -146,21 +129,34 @@ pub(crate) fn plan_retirement<T>(
         stuck: effective
             .map_or_else(Vec::new, |effective| missing_upgrade_paths(effective, entry, now)),
         diff: None,
+        lost_upgrade_paths,
+        is_override: edit.is_override,
+        profile_shoots: profile.shoots.len(),
+        is_unannounced_removal,
+        failing_shoots: Vec::new(),
+        breaks_maintenance: false,
+        needs_force: false,
+        projects: Projects::new(&files),
+        unknown,
     };
     if edited.copies.is_empty() {
-        return Ok(report(retirement, &affected, &details, None));
+        return Ok(report(retirement, &affected, None));
     }
     let mut storage = AssessmentStorage::default();
     let assessment = edited.assess(inputs.inputs, policy, settings, &mut storage);
-    let diff = Some(&assessment.comparison.diff);
-    let retirement = Retirement { diff, ..retirement };
-    let failing = find_broken_maintenance(&assessment);
-    details.breaks_maintenance = failing.is_some();
-    details.failing_shoots = failing.into_iter().flatten().collect();
-    details.needs_force = !details.failing_shoots.is_empty()
-        || !retirement.new_errors().is_empty()
-        || find_rejections(&assessment).next().is_some();
-    Ok(report(retirement, &affected, &details, Some(&assessment)))
+    Ok(report(add_assessment(retirement, &assessment), &affected, Some(&assessment)))
+}
+
+/// Completes a plan with the effects of its next edit.
+fn add_assessment<'a>(plan: Retirement<'a>, assessment: &Assessment<'a>) -> Retirement<'a> {
+    let failing = find_broken_maintenance(assessment);
+    let breaks_maintenance = failing.is_some();
+    let failing_shoots: Vec<_> = failing.into_iter().flatten().collect();
+    let needs_force = !failing_shoots.is_empty()
+        || !plan.new_errors().is_empty()
+        || find_rejections(assessment).next().is_some();
+    let diff = Some(assessment.comparison);
+    Retirement { diff, failing_shoots, breaks_maintenance, needs_force, ..plan }
 }
 
 fn missing_upgrade_paths<'a>(

@@ -26,44 +26,7 @@ pub(crate) struct TableRequest<'r, 't> {
     pub errors: &'r ProfileErrors,
 }
 
-/// Builds the table for a defaulted profile.
-///
-/// # Errors
-/// Fails if the table would be empty.
-pub fn build_core_table<'t>(
-    profile: &CloudProfile<'t>,
-    subject: TableSubject<'t>,
-    filters: &TableFilters,
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, EmptyTable> {
-    TableRequest::for_data(subject, filters, options, &ProfileErrors::default())
-        .build(profile, None, None)
-}
-
-/// Builds any kind of table for a resolved profile.
-///
-/// # Errors
-/// Fails if the table would be empty or the provider images are unknown.
-pub fn build_table<'t>(
-    profile: &EffectiveProfile<'t>,
-    subject: TableSubject<'t>,
-    filters: &TableFilters,
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, TableError> {
-    TableRequest::for_data(subject, filters, options, &ProfileErrors::default())
-        .build_across_regions(profile, &profile.profile)
-}
-
 impl<'r, 't> TableRequest<'r, 't> {
-    fn for_data(
-        subject: TableSubject<'t>,
-        filters: &'r TableFilters,
-        options: TableOptions,
-        errors: &'r ProfileErrors,
-    ) -> Self {
-        Self { subject, filters, options, style: TableStyle::Data, errors }
-    }
-
     /// Builds the tables for the regions that match a pattern, or for all if there is none. With
     /// patterns, each region gets its own compatibility table.
     pub(crate) fn build_all(

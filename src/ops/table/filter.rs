@@ -21,7 +21,7 @@ const MAX_CANDIDATES: usize = 2000;
 
 /// The table filters. An empty list matches everything.
 #[derive(Clone, Debug, Default)]
-pub struct TableFilters {
+pub(crate) struct TableFilters {
     pub machine_types: Vec<NamePattern>,
     pub images: Vec<NamePattern>,
     /// Image versions or version prefixes.
@@ -35,7 +35,7 @@ pub struct TableFilters {
 
 /// The table would have no rows or no columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EmptyTable {
+pub(crate) struct EmptyTable {
     /// The kind of entry that is missing, such as `machine type`.
     pub what: &'static str,
     /// The flags that excluded all entries. Empty if the profile has none.
@@ -61,7 +61,7 @@ impl fmt::Display for EmptyTable {
 impl TableFilters {
     /// Returns the first flag that does not apply to this kind of table, with the reason.
     #[must_use]
-    pub fn out_of_place(&self, kind: TableKind) -> Option<(&'static str, &'static str)> {
+    pub(crate) fn out_of_place(&self, kind: TableKind) -> Option<(&'static str, &'static str)> {
         let (unsupported, reason): (&[&str], _) = match kind {
             TableKind::Versions | TableKind::Flavors => return None,
             TableKind::Images => (
@@ -220,14 +220,6 @@ fn has_architecture(
     }
 }
 
-/// Returns an error message, with suggestions, for each pattern that matches nothing in any
-/// profile.
-#[must_use]
-pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]) -> Vec<String> {
-    let names: Vec<_> = profiles.iter().map(|profile| FilterableNames::new(profile)).collect();
-    describe_unmatched_filters(filters, &names)
-}
-
 /// The names in a profile that a filter can match.
 pub(crate) struct FilterableNames<'t> {
     machine_types: Vec<&'t str>,
@@ -249,7 +241,7 @@ impl<'t> FilterableNames<'t> {
     }
 }
 
-/// See [`unmatched_patterns`].
+/// Returns an error message, with suggestions, for each pattern that matches nothing in any profile.
 pub(crate) fn describe_unmatched_filters(
     filters: &TableFilters,
     profiles: &[FilterableNames<'_>],

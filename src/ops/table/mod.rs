@@ -32,19 +32,16 @@ use crate::gardener::flavor_map::kubelets::KubeletRestriction;
 use crate::gardener::matching::Matcher;
 
 pub(crate) use build::TableRequest;
-pub use build::{build_core_table, build_table};
 pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
-pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
+pub(crate) use filter::{EmptyTable, TableFilters};
 pub(crate) use filter::{FilterableNames, describe_unmatched_filters};
 pub(crate) use hardware::RowHardware;
 pub(crate) use kubernetes_versions::KubernetesVersionDetails;
 pub(crate) use machine_types::MachineTypeDetails;
-pub use regions::{
-    ArtifactAvailability, RegionRowDetails, RegionalArtifact, build_region_table as regions,
-};
+pub(crate) use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TableKind {
+pub(crate) enum TableKind {
     /// Machine types by image versions.
     Versions,
     /// Machine types by flavors of image versions.
@@ -87,7 +84,7 @@ pub(crate) struct TableRegion<'t> {
 
 /// The options for building a table.
 #[derive(Clone, Copy, Debug)]
-pub struct TableOptions {
+pub(crate) struct TableOptions {
     pub kind: TableKind,
     /// Do not merge identical rows or columns.
     pub expand: bool,
@@ -96,7 +93,7 @@ pub struct TableOptions {
 
 /// The reason why a table cannot be built.
 #[derive(Debug)]
-pub enum TableError {
+pub(crate) enum TableError {
     Empty(EmptyTable),
     /// The provider is not supported, or its configuration cannot be decoded.
     UnknownArtifacts(String),
@@ -127,7 +124,7 @@ impl std::error::Error for TableError {}
 
 /// Identifies the profile that a table describes.
 #[derive(Clone, Copy, Debug)]
-pub struct TableSubject<'t> {
+pub(crate) struct TableSubject<'t> {
     pub file: &'t str,
     /// The zero-based index of the YAML document in the file.
     pub document: usize,
@@ -136,7 +133,7 @@ pub struct TableSubject<'t> {
 
 /// A table, independent of its output format.
 #[derive(Clone, Debug)]
-pub struct ProfileTable<'t> {
+pub(crate) struct ProfileTable<'t> {
     pub subject: TableSubject<'t>,
     pub kind: TableKind,
     /// The reference time for classifications.
@@ -172,7 +169,7 @@ pub struct ProfileTable<'t> {
 /// Machine types with the same capabilities, types with the same availability, or versions of an
 /// image with artifacts in the same regions.
 #[derive(Clone, Debug)]
-pub struct TableRow<'t> {
+pub(crate) struct TableRow<'t> {
     /// Their names, in the order of the profile.
     pub names: Vec<&'t str>,
     /// The one-based occurrence of each name, which distinguishes duplicates.
@@ -199,7 +196,7 @@ pub struct TableRow<'t> {
 /// Versions of an image with the same flavors and classification, an image, zones of a region with
 /// the same types, or regions with the same artifacts.
 #[derive(Clone, Debug)]
-pub struct TableColumn<'t> {
+pub(crate) struct TableColumn<'t> {
     /// The image or region name. Empty for [`TableKind::Regions`].
     pub group: &'t str,
     /// The versions, zones or regions in profile order. Empty for an image column, a region without
@@ -245,11 +242,11 @@ pub(crate) enum VersionHeading {
 }
 
 /// The flavor's capabilities as written. An omitted capability supports all values.
-pub type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
+pub(crate) type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
 
 /// The value of a cell. Flavors are indexes into `capabilityFlavors`.
 #[derive(Clone, Debug, PartialEq)]
-pub enum CellValue<'t> {
+pub(crate) enum CellValue<'t> {
     Unfit,
     /// The version is compatible and has no flavors.
     Fits,
@@ -283,7 +280,7 @@ pub enum CellValue<'t> {
 
 impl<'t> ProfileTable<'t> {
     #[must_use]
-    pub fn mark(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> &CellValue<'t> {
+    pub(crate) fn mark(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> &CellValue<'t> {
         &self.cells[self.cell_index(row, column)]
     }
 

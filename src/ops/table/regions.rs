@@ -19,7 +19,7 @@ use crate::ops::table::{
 
 /// The image, flavor and artifacts of a row in a region table.
 #[derive(Clone, Debug)]
-pub struct RegionRowDetails<'t> {
+pub(crate) struct RegionRowDetails<'t> {
     pub image: &'t str,
     /// The indexes of the lowest and highest version, if the versions are consecutive.
     pub range: Option<(usize, usize)>,
@@ -35,7 +35,7 @@ pub struct RegionRowDetails<'t> {
 
 /// The provider image of a version in a group of regions.
 #[derive(Clone, Debug)]
-pub struct RegionalArtifact<'t> {
+pub(crate) struct RegionalArtifact<'t> {
     pub version: &'t str,
     /// The regions. Empty for providers with global images.
     pub regions: Vec<&'t str>,
@@ -49,7 +49,7 @@ pub struct RegionalArtifact<'t> {
 pub(crate) type ArtifactFields<'t> = Vec<(&'static str, &'t str)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ArtifactAvailability {
+pub(crate) enum ArtifactAvailability {
     None,
     /// The region has its own image, or the provider's images are global.
     Artifact,
@@ -66,19 +66,6 @@ const MAX_DETAILED_ROWS: usize = 12;
 
 /// The non-empty cells of a row, by region index.
 type RegionPattern = Vec<(usize, ArtifactAvailability)>;
-
-/// Builds the table.
-///
-/// # Errors
-/// Fails if the table would be empty.
-pub fn build_region_table<'t>(
-    catalog: &Catalog<'_, 't>,
-    subject: TableSubject<'t>,
-    filters: &TableFilters,
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, EmptyTable> {
-    build(catalog, subject, filters, options, TableStyle::Data)
-}
 
 pub(super) fn build<'t>(
     catalog: &Catalog<'_, 't>,

@@ -5,8 +5,7 @@ use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::finding::{Finding, Severity};
-use crate::base::reported::MissingInput;
+use crate::base::finding::{Finding, MissingInput, Severity};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::linter::lint::{Implication, Implications};

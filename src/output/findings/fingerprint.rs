@@ -4,28 +4,25 @@
 use std::collections::HashMap;
 
 use crate::base::finding::Finding;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
 use crate::output::findings::FindingDisplayOptions;
 
-/// Returns a unique fingerprint per finding. Duplicates get a sequence number. `files` identify
-/// the findings if they have been moved.
+/// Returns a unique fingerprint per finding. Duplicates get a sequence number.
 pub(super) fn compute_fingerprints(
     outcome: &LintOutcome,
-    files: &[FileId],
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
 ) -> Vec<String> {
     let mut seen: HashMap<u128, usize> = HashMap::new();
-    let fingerprint = |(index, finding): (usize, &Finding)| {
-        let file = files.get(index).copied().unwrap_or(finding.place.file);
-        let file = options.relative_path(sources.get(file).name());
+    let fingerprint = |finding: &Finding| {
+        let file = options.relative_path(sources.get(finding.place.file).name());
         let hash = hash_identity(finding, &file);
         let count = seen.entry(hash).or_default();
         *count += 1;
         if *count == 1 { format!("{hash:032x}") } else { format!("{hash:032x}:{count}") }
     };
-    outcome.findings.iter().enumerate().map(fingerprint).collect()
+    outcome.findings.iter().map(fingerprint).collect()
 }
 
 /// Computes the FNV-1a hash of a finding's identity. It must stay stable, or every known finding

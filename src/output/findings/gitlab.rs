@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::Sources;
-use crate::linter::lint::{Implications, LintOutcome};
+use crate::linter::lint::LintOutcome;
 use crate::output::findings::fingerprint::compute_fingerprints;
 use crate::output::findings::origins::{locate_in_repository, name_file};
 use crate::output::findings::{FindingDisplayOptions, full_message};
@@ -36,13 +36,11 @@ struct CodeQualityLines {
 
 pub(super) fn write(
     outcome: &LintOutcome,
-    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let fingerprints =
-        compute_fingerprints(outcome, &implications.fingerprint_files, sources, options);
+    let fingerprints = compute_fingerprints(outcome, sources, options);
     let findings = locate_in_repository(&outcome.findings, sources);
     let issues = findings
         .iter()

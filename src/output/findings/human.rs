@@ -5,8 +5,9 @@ use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Label, Severity};
 use crate::base::limit::Limit;
+use crate::base::manual::rule_url;
 use crate::base::source::{Place, Source, Sources, Span};
-use crate::linter::lint::{Implications, LintOutcome};
+use crate::linter::lint::LintOutcome;
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
 use crate::output::findings::folding::{FoldedFinding, describe_consequences, fold_consequences};
 use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
@@ -24,7 +25,6 @@ const NEAR_COLUMNS: u32 = 80;
 
 pub(super) fn write(
     outcome: &LintOutcome,
-    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
@@ -35,16 +35,19 @@ pub(super) fn write(
     }
     let shows_all = Limit::from(options.max_findings) == Limit::Unlimited;
     let folded = fold_consequences(&outcome.findings);
-    let (gaps, excerpted): (Vec<_>, Vec<_>) = folded
-        .iter()
-        .partition(|finding| !shows_all && closing::replaces_excerpt(finding.cause, implications));
+    let (gaps, excerpted): (Vec<_>, Vec<_>) = folded.iter().partition(|finding| {
+        !shows_all && closing::replaces_excerpt(finding.cause, &outcome.implications)
+    });
     write_excerpts(excerpted, outcome, sources, options, out)?;
     // A single excerpt is its own summary, but nothing else shows the gaps.
     let is_summarized = !options.quiet && outcome.findings.len() > 1;
     let summarized = if is_summarized { folded.iter().collect() } else { gaps };
-    options.print(&closing::build(&summarized, &outcome.findings, implications, sources), out)?;
+    options.print(
+        &closing::build(&summarized, &outcome.findings, &outcome.implications, sources),
+        out,
+    )?;
     if !options.quiet
-        && let Some(advice) = &implications.migration_advice
+        && let Some(advice) = &outcome.implications.migration_advice
     {
         options.print(&Document::from_line([format!("help: {advice}")]), out)?;
     }
@@ -218,7 +221,7 @@ fn write_summary(
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn write_fatal_error(
+pub(crate) fn write_fatal_error(
     path: &str,
     message: &str,
     help: Option<&str>,
@@ -311,7 +314,7 @@ fn is_near(source: &Source, a: Span, b: Span) -> bool {
 
 /// Returns the rule name, linked to its documentation if the terminal and the build support that.
 fn link_rule(rule: &str, options: FindingDisplayOptions<'_>) -> String {
-    match (options.links, crate::docs_url(rule)) {
+    match (options.links, rule_url(rule)) {
         (true, Some(url)) => format!("\u{1b}]8;;{url}\u{1b}\\{rule}\u{1b}]8;;\u{1b}\\"),
         _ => rule.to_owned(),
     }

@@ -7,23 +7,22 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::printable_fixes::PrintableFixes;
-use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
+use crate::base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Source, Sources, Span};
 use crate::linter::lint::{LintOutcome, SkippedDocument, Summary};
-use crate::linter::rules::shoot::violations::error_type_name;
 use crate::output::findings::FindingDisplayOptions;
 use crate::output::findings::shoot_groups::group_across_shoots;
 use crate::output::findings::statistics::{RuleCount, count_by_rule};
 use crate::output::json;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap lint --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Report<'a> {
+pub(crate) struct Report<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The totals for the run.
@@ -258,7 +257,7 @@ fn json_finding<'a>(
         file: source.name(),
         subject: &finding.subject,
         field: (!finding.field.is_root()).then_some(&finding.field),
-        error_type: error_type_name(finding.rule, finding.error_type),
+        error_type: finding.error_type.map(ErrorType::as_str),
         afterwards: finding.afterwards,
         follows: finding.cause.as_ref().map(|cause| JsonFollows {
             rule: cause.rule,

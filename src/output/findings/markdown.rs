@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use crate::analysis::messages;
 use crate::base::finding::Severity;
+use crate::base::manual::rule_url;
 use crate::base::source::{Place, Sources};
 use crate::linter::lint::LintOutcome;
 use crate::output::add_landscape_to_title;
@@ -90,8 +91,8 @@ fn format_entry(
         format!("{}:{}:{}", options.relative_path(source.name()), position.line, position.column)
     };
     let rule = finding.rule;
-    let rule = crate::docs_url(rule)
-        .map_or_else(|| format!("`{rule}`"), |url| format!("[`{rule}`](<{url}>)"));
+    let rule =
+        rule_url(rule).map_or_else(|| format!("`{rule}`"), |url| format!("[`{rule}`](<{url}>)"));
     let message = escape(&(finding.named_prefix(sources) + &finding.display_message()));
     let mut text = format!("- {message} ({}, {rule})\n", escape(&place(finding.place)));
     for label in &finding.related {

@@ -15,7 +15,7 @@ mod line_hash;
 mod markdown;
 mod origins;
 mod printable_fixes;
-pub mod rendered;
+pub(crate) mod rendered;
 mod sarif;
 mod shoot_groups;
 mod similar;
@@ -31,16 +31,16 @@ use crate::base::limit::Limit;
 use crate::base::sanitize;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::linter::lint::{FixCounts, Fixable, Implications, LintOutcome, Summary};
+use crate::linter::lint::{FixCounts, Fixable, LintOutcome, Summary};
 use crate::output::{Document, TerminalOptions};
 
 use crate::output::runner_commands::escape_runner_commands;
 
-pub use checkout::Checkout;
+pub(crate) use checkout::Checkout;
 pub(crate) use folding::{FoldedFinding, fold_consequences};
 pub(crate) use human::partition_labels;
-pub use human::write_fatal_error;
-pub use json::{Report as JsonReport, SCHEMA_VERSION};
+pub(crate) use human::write_fatal_error;
+pub(crate) use json::Report as JsonReport;
 pub(crate) use origins::move_to_existing_files;
 pub(crate) use sarif::truncation_warning as sarif_truncation_warning;
 pub(crate) use similar::group_similar;
@@ -131,41 +131,28 @@ pub fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    write_with_implications(format, outcome, &Implications::default(), sources, options, out)
-}
-
-/// Like [`write()`], with what the run knows about accepted objects and missing input.
-pub(crate) fn write_with_implications(
-    format: FindingFormat,
-    outcome: &LintOutcome,
-    implications: &Implications,
-    sources: &Sources,
-    options: FindingDisplayOptions<'_>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
     if sources.list_rendered_secrets().is_empty() {
-        return write_format(format, outcome, implications, sources, options, out);
+        return write_format(format, outcome, sources, options, out);
     }
     let mut report = Vec::new();
-    write_format(format, outcome, implications, sources, options, &mut report)?;
+    write_format(format, outcome, sources, options, &mut report)?;
     out.write_all(&sources.hide_rendered_secrets(report))
 }
 
 fn write_format(
     format: FindingFormat,
     outcome: &LintOutcome,
-    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match format {
-        FindingFormat::Human => human::write(outcome, implications, sources, options, out),
+        FindingFormat::Human => human::write(outcome, sources, options, out),
         FindingFormat::Compact => compact::write(outcome, sources, options, out),
         FindingFormat::Json => json::write(outcome, sources, options, out),
-        FindingFormat::Sarif => sarif::write(outcome, implications, sources, options, out),
+        FindingFormat::Sarif => sarif::write(outcome, sources, options, out),
         FindingFormat::Github => github::write(outcome, sources, options, out),
-        FindingFormat::Gitlab => gitlab::write(outcome, implications, sources, options, out),
+        FindingFormat::Gitlab => gitlab::write(outcome, sources, options, out),
         FindingFormat::Junit => junit::write(outcome, sources, options, out),
         FindingFormat::Markdown => markdown::write(outcome, sources, options, out),
     }
@@ -175,7 +162,7 @@ const NOTHING_VALIDATED: &str = "no profiles or Shoots were validated";
 
 /// Formats the summary line, without a newline.
 #[must_use]
-pub fn summary(summary: &Summary) -> String {
+pub(crate) fn summary(summary: &Summary) -> String {
     let Summary { errors, warnings, notes, .. } = *summary;
     let counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
     format_summary(summary, &counts.join(", "))
@@ -250,7 +237,7 @@ pub(crate) fn format_counts(counts: &[(usize, &str)]) -> Vec<String> {
 
 /// Summarizes the changes that `--fix` would make, without a newline.
 #[must_use]
-pub fn would_fix(summary: &Summary) -> String {
+pub(crate) fn would_fix(summary: &Summary) -> String {
     let fixes = summary.fixes.unwrap_or_default();
     format!("would fix {}", describe_fixes(fixes))
 }
@@ -271,7 +258,7 @@ fn describe_fixes(fixes: FixCounts) -> String {
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn write_details(
+pub(crate) fn write_details(
     outcome: &LintOutcome,
     sources: &Sources,
     out: &mut dyn Write,
@@ -317,10 +304,3 @@ fn full_message(finding: &Finding, sources: &Sources) -> String {
     let help = finding.help.as_ref().map_or_else(String::new, |help| format!("\nhelp: {help}"));
     format!("{field}{}{help}", finding.display_message())
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    FindingDisplayOptions as Look, FindingFormat as Format, write_details as details,
-    write_fatal_error as failure,
-};

@@ -1,7 +1,5 @@
 //! Merged NamespacedCloudProfiles as YAML and JSON.
 
-use std::io;
-
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::rendered::{ProviderConfigMerge, RenderShape, RenderedProfile};
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -9,11 +7,10 @@ use crate::base::sanitize;
 use crate::base::source::Sources;
 use crate::base::yaml::{self, AnnotationStep};
 use crate::gardener::merge::{EntryProvenance, MergedEntry};
-use crate::output;
 
 /// An object and how to print it.
 #[derive(Clone, Copy, Debug)]
-pub struct RenderOutput<'r, 'p, 'a> {
+pub(crate) struct RenderOutput<'r, 'p, 'a> {
     pub rendered: &'r RenderedProfile<'p, 'a>,
     pub sources: &'r Sources,
     pub shape: RenderShape,
@@ -23,7 +20,7 @@ pub struct RenderOutput<'r, 'p, 'a> {
 
 /// `NamespacedCloudProfile namespace/name (file)`
 #[must_use]
-pub fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
+pub(crate) fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
     let text = format!(
         "{} {} ({})",
         item.object.kind.as_str(),
@@ -31,22 +28,6 @@ pub fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
         sources.get(item.file).name()
     );
     sanitize::escape_prose(&text).into_owned()
-}
-
-/// Returns pretty-printed JSON.
-///
-/// # Errors
-/// Fails only if serialization does.
-pub fn json(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
-    output::json::to_pretty_string(&printed.rendered.value(printed.shape))
-}
-
-/// Returns the object as YAML, with a header comment that lists its sources.
-///
-/// # Errors
-/// Fails only if serialization does.
-pub fn yaml(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
-    Ok(comment_yaml(printed, yaml::write(&printed.rendered.value(printed.shape))?))
 }
 
 /// Adds the header and the provenance to the YAML of the object.
@@ -153,7 +134,3 @@ fn describe_origin(source: EntryProvenance, date: Option<bool>) -> String {
     };
     word.to_owned()
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::RenderOutput as Printed;

@@ -7,11 +7,11 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::printable_fixes::PrintableFixes;
-use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
+use crate::base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
+use crate::base::manual::rule_url;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Source, Sources, Span};
-use crate::linter::lint::{Implications, LintOutcome};
-use crate::linter::rules::shoot::violations::error_type_name;
+use crate::linter::lint::LintOutcome;
 use crate::linter::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
 use crate::output::findings::codes::describe_code;
@@ -232,7 +232,6 @@ struct ResultProperties<'a> {
 
 pub(super) fn write(
     outcome: &LintOutcome,
-    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
@@ -244,12 +243,7 @@ pub(super) fn write(
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
     let findings = locate_in_repository(&outcome.findings, sources);
-    let findings = findings.iter().zip(compute_fingerprints(
-        outcome,
-        &implications.fingerprint_files,
-        sources,
-        options,
-    ));
+    let findings = findings.iter().zip(compute_fingerprints(outcome, sources, options));
     let mut results = Vec::new();
     for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);
@@ -332,7 +326,7 @@ fn describe_rule(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
         short_description: rule.summary.to_owned().into(),
         full_description: rule.summary.to_owned().into(),
         help: RuleHelp { text, markdown: has_findings.then_some(rule.docs) },
-        help_uri: crate::docs_url(rule.name),
+        help_uri: rule_url(rule.name),
         default_configuration: RuleConfiguration { level: rule.severity },
         properties: Tags {
             tags: BTreeSet::from([rule.group(), rule.origin.as_str()]),
@@ -385,7 +379,7 @@ fn build_result<'a>(
         properties: ResultProperties {
             origin: finding.origin,
             subject: &finding.subject,
-            error_type: error_type_name(finding.rule, finding.error_type),
+            error_type: finding.error_type.map(ErrorType::as_str),
             value: finding.value.as_deref(),
         },
     }

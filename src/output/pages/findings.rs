@@ -6,6 +6,7 @@ use maud::{Markup, html};
 
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
+use crate::base::manual::rule_url;
 use crate::base::sanitize::escape_prose;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -131,7 +132,7 @@ fn render_finding(
 
 /// Links to a rule's documentation, or shows the command that prints it.
 fn link_rule(name: &str) -> Markup {
-    match crate::docs_url(name) {
+    match rule_url(name) {
         Some(url) => html! { a href=(url) { (name) } },
         None => html! { code { "cpcap explain " (name) } },
     }

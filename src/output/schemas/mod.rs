@@ -150,13 +150,13 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
 
 /// Returns the description of a field.
 #[must_use]
-pub fn description(api_type: &Type, field: &str) -> Option<&'static str> {
+pub(crate) fn description(api_type: &Type, field: &str) -> Option<&'static str> {
     descriptions::describe_field(api_type, field)
 }
 
 /// Returns the allowed values of an enumerated field.
 #[must_use]
-pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
+pub(crate) fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
     descriptions::allowed_values(api_type, field).unwrap_or_default()
 }
 
@@ -402,10 +402,6 @@ fn header_schema(api_version: &str, kind: &str) -> Json {
         "required": ["apiVersion", "kind"],
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::provider_config_type as part;
 
 #[cfg(test)]
 mod tests {

@@ -7,7 +7,6 @@ use crate::analysis::messages::answers::describe_conflict;
 use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::model::time::Time;
-use crate::compare::plan::ChangeVerdict;
 use crate::compare::verdict::Assessment;
 use crate::gardener::flavor_map::HardwareConflict;
 use crate::ops::add::{
@@ -15,14 +14,14 @@ use crate::ops::add::{
     VersionAction,
 };
 use crate::ops::editing::find_rejections;
-use crate::output::views::diff::{DiffReport, EditEffects};
+use crate::output::views::diff::DiffReport;
 use crate::output::views::retire::{
     EditedObjectJson, describe_unquoted, find_line, format_entry_heading, format_entry_kind,
 };
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The version of the JSON format.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum number of machine types listed per flavor.
 const MAX_MACHINE_TYPES: usize = 20;
@@ -31,7 +30,7 @@ const MAX_SHOOTS: usize = 8;
 /// The output of `cpcap add --format json`. With `--all-profiles`, it is an array of these.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct AddReport<'a> {
+pub(crate) struct AddReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
     /// The kind of version.
@@ -84,7 +83,7 @@ pub struct AddReport<'a> {
 /// A lifecycle field that is not copied verbatim.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonLeftOut")]
-pub struct LifecycleChangeJson<'a> {
+pub(crate) struct LifecycleChangeJson<'a> {
     /// The field.
     #[schemars(extend("enum" = ["classification", "expirationDate", "lifecycle"]))]
     pub field: &'a str,
@@ -98,7 +97,7 @@ pub struct LifecycleChangeJson<'a> {
 /// A blank image reference.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonToFill")]
-pub struct BlankReferenceJson<'a> {
+pub(crate) struct BlankReferenceJson<'a> {
     /// The path of the field in the object.
     pub path: &'a str,
     /// The one-based line in the edited file.
@@ -121,7 +120,7 @@ pub struct BlankReferenceJson<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonWinner")]
-pub struct FlavorGroupJson<'a> {
+pub(crate) struct FlavorGroupJson<'a> {
     /// The zero-based index in `capabilityFlavors`. Has several entries if ambiguous, and none in
     /// the legacy format.
     pub flavors: &'a [usize],
@@ -136,7 +135,11 @@ pub struct FlavorGroupJson<'a> {
 impl<'a> AddReport<'a> {
     /// Builds the report.
     #[must_use]
-    pub fn new(addition: &'a Addition<'a>, changes: &'a EditEffects<'a>) -> Self {
+    pub(crate) fn new(
+        addition: &'a Addition<'a>,
+        related: &RelatedChanges,
+        assessment: &Assessment<'a>,
+    ) -> Self {
         let sources = addition.sources;
         let artifact = |artifact: &'a BlankReference| {
             let position = sources.get(artifact.place.file).position(artifact.place.span.start);
@@ -175,31 +178,15 @@ impl<'a> AddReport<'a> {
             provider_unknown: addition.is_part_unknown,
             flavors: addition.winners.iter().map(flavor).collect(),
             refused: !addition.errors.is_empty()
-                || addition.diff.verdict() == ChangeVerdict::Refused,
-            errors: addition.errors,
-            preview_helps: addition.preview_helps,
-            deprecation_helps: false,
-            deprecated: Vec::new(),
-            deprecated_until: None,
-            filled_artifacts: 0,
-            diff: changes.json(),
-        }
-    }
-
-    pub(crate) fn with_related(
-        self,
-        related: &RelatedChanges,
-        assessment: &Assessment<'_>,
-    ) -> Self {
-        Self {
-            refused: !self.errors.is_empty()
                 || find_rejections(assessment).next().is_some()
                 || assessment.summary.blocked_shoots > 0,
+            errors: addition.errors,
+            preview_helps: addition.preview_helps,
             deprecation_helps: related.deprecation_helps,
             deprecated: related.deprecated.iter().map(|(name, _)| name.clone()).collect(),
             deprecated_until: related.expiration,
             filled_artifacts: related.filled_references,
-            ..self
+            diff: DiffReport::new(assessment, sources),
         }
     }
 
@@ -255,12 +242,6 @@ impl<'a> AddReport<'a> {
             .then_some(deprecate)
             .into_iter()
             .chain(self.preview_helps.then_some(preview))
-    }
-
-    /// Returns one line for each blank image reference.
-    #[must_use]
-    pub fn to_fill(&self) -> Vec<String> {
-        self.describe_blanks(&RelatedChanges::default(), true)
     }
 
     pub(crate) fn describe_blanks(
@@ -512,9 +493,3 @@ fn describe_reference(artifact: &BlankReferenceJson<'_>, related: &RelatedChange
     let flavor = artifact.of.map(|capabilities| related.name_flavor(capabilities));
     artifact.region.into_iter().chain(flavor).collect::<Vec<_>>().join(", ")
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    BlankReferenceJson as Artifact, FlavorGroupJson as Flavor, LifecycleChangeJson as LeftOut,
-};

@@ -8,12 +8,12 @@ use crate::base::config::file::Schema;
 use crate::base::yaml::AnnotationStep;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The source of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase", tag = "by")]
-pub enum Origin {
+pub(crate) enum Origin {
     /// A command-line flag.
     Flag {
         /// Its name, such as `--deny`.
@@ -33,7 +33,7 @@ pub enum Origin {
 /// The output of `cpcap config --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct SettingsReport<'a> {
+pub(crate) struct SettingsReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The configuration file, if any.
@@ -66,7 +66,7 @@ enum JsonStep<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'a>(
+pub(crate) fn json<'a>(
     file: Option<&'a str>,
     settings: &'a Map<String, Value>,
     origins: &'a [(Vec<AnnotationStep>, Origin)],

@@ -11,12 +11,12 @@ use crate::linter::rules::{RuleRole, role};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap rules --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct RuleList<'a> {
+pub(crate) struct RuleList<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The rules, by group.
@@ -56,13 +56,13 @@ pub(crate) fn render_table(rules: &[&Rule]) -> Document {
 
 /// Returns one rule name per line.
 #[must_use]
-pub fn names(rules: &[&Rule]) -> String {
+pub(crate) fn names(rules: &[&Rule]) -> String {
     rules.iter().map(|rule| format!("{}\n", rule.name)).collect()
 }
 
 /// The rules as a Markdown table that links to their pages, relative to `docs/`.
 #[must_use]
-pub fn markdown(rules: &[&Rule]) -> String {
+pub(crate) fn markdown(rules: &[&Rule]) -> String {
     let mut table = comfy_table::Table::new();
     table.load_style(ASCII_MARKDOWN);
     table.set_header(["Rule", "Origin", "Severity", "Verdict", "Since", "Description"]);
@@ -95,7 +95,7 @@ fn name_verdict(rule: &Rule) -> &'static str {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json(rules: &[&'static Rule]) -> RuleList<'static> {
+pub(crate) fn json(rules: &[&'static Rule]) -> RuleList<'static> {
     let rules = rules.iter().map(|rule| JsonRule {
         name: rule.name,
         origin: rule.origin.as_str(),

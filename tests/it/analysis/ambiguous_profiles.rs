@@ -1,6 +1,6 @@
 //! No command picks the first of two different, equally near profiles with the same name.
 
-use cpcap::cli::Exit;
+use cpcap::internal::cli::Exit;
 
 use crate::analysis::duplicate_objects::{CHILD, PROFILE, SHOOT, shoot_on_child, shorter};
 use crate::common::{Dir, Ran};
@@ -26,7 +26,7 @@ fn shoot_commands_report_an_ambiguous_profile() {
         for line in [
             &["resolve", "d"][..],
             &["resolve", "d/s.yaml", "-p", "d/a.yaml", "-p", "d/b.yaml"],
-            &["resolve", "d/s.yaml", "--with", "d", "--write"],
+            &["resolve", "d/s.yaml", "--with", "d", "--print"],
             &["maintain", "d"],
             &["maintain", "d/s.yaml", "-p", "d"],
             &["uses", "d"],

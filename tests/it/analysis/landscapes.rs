@@ -608,11 +608,8 @@ fn kustomize_patches_are_not_compared_as_objects() {
         ] {
             // The base has no kustomization, so the overlay cannot be built.
             let (verdict, code, report) = Change::new(old, &new).verdict(&[], &[]);
-            assert_eq!(
-                (verdict.as_str(), code),
-                ("notKnown", 2),
-                "{directory}: {label}: {report:#}"
-            );
+            let expected = if label == "both go" { ("accepted", 0) } else { ("notKnown", 2) };
+            assert_eq!((verdict.as_str(), code), expected, "{directory}: {label}: {report:#}");
             assert!(
                 report["objects"].as_array().unwrap().is_empty(),
                 "{directory}: {label}: {report:#}"

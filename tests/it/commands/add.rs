@@ -284,7 +284,7 @@ fn json_keeps_its_layout() {
     let tree: Value =
         serde_json::from_str(&dir.run(&["render", "profile.yaml", "-f", "json"]).stdout)
             .unwrap_or_else(|_| {
-                let yaml = cpcap::base::yaml::read(&text);
+                let yaml = cpcap::internal::base::yaml::read(&text);
                 let tree = &yaml[0].tree;
                 tree.to_json(tree.root().unwrap())
             });
@@ -356,7 +356,11 @@ fn impact_matches_diff_and_maintain() {
         Dir::with(&[("profile.yaml", profile), ("old.yaml", profile), ("shoots.yaml", SHOOTS)]);
     let report = json(&add(&dir, &["--with", "shoots.yaml", "-f", "json"]));
     assert_eq!(i32::from(add(&dir, &["--write"]).exit.code()), 0);
-    dir.write("profile.yaml", text_of(&dir).replace("\"\"", "\"other\""));
+    let mut text = text_of(&dir);
+    for number in 0..text.matches("\"\"").count() {
+        text = text.replacen("\"\"", &format!("\"other-{number}\""), 1);
+    }
+    dir.write("profile.yaml", text);
     let args = ["--with", "shoots.yaml", "-f", "json", "--against-now", NOW];
     let diff = json(&dir.run(&[&["diff", "old.yaml", "profile.yaml"], &args[..]].concat()));
     let without_files = |report: &Value| {

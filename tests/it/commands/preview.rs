@@ -2,10 +2,10 @@
 //! preview disabled.
 
 use crate::common::{Dir, Ran};
-use cpcap::base::model::cloudprofile::{Capabilities, Capability, CapabilityDefinition};
-use cpcap::base::model::cursor::Spanned;
-use cpcap::base::source::Span;
-use cpcap::gardener::capability::{BitLayout, Vocabulary, WorkerRequirements, worker};
+use cpcap::internal::base::model::cloudprofile::{Capabilities, Capability, CapabilityDefinition};
+use cpcap::internal::base::model::cursor::Spanned;
+use cpcap::internal::base::source::Span;
+use cpcap::internal::gardener::capability::{BitLayout, Vocabulary, WorkerRequirements, worker};
 use serde_json::Value;
 
 const PROFILE: &str = "\

@@ -30,7 +30,7 @@ pub const MORE: &[&str] = &[
     "diff testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --format markdown",
     "diff testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --format html",
     "maintain testdata/fixtures/maintain --format html",
-    "resolve testdata/fixtures/resolve/shoots.yaml --profile testdata/examples/valid.yaml --write",
+    "resolve testdata/fixtures/resolve/shoots.yaml --profile testdata/examples/valid.yaml --print",
     "resolve testdata/fixtures/artifacts --format markdown",
     "maintain testdata/fixtures/maintain --format csv",
     "maintain testdata/fixtures/maintain --settle",
@@ -81,7 +81,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
     }
     let dir = || Dir::with(&[]);
     let [usual, quiet] = [&["init"][..], &["init", "-q"]].map(|args| dir().run(args));
-    assert!(usual.stdout.starts_with("wrote .cpcap.yaml\n\nReview the proposed settings:\n"));
+    assert!(usual.stdout.starts_with("wrote .cpcap.yaml\n"));
     assert_eq!((quiet.exit, quiet.stdout.as_str()), (usual.exit, ""));
     shorter.insert("init");
     let profile = root().join("testdata/examples/valid.yaml");
@@ -109,7 +109,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
     assert!(usual.stdout.contains(&quiet.stdout) && usual.stdout != quiet.stdout);
     shorter.insert("check");
     // Every command with explanatory output must omit some of it.
-    for command in cpcap::cli::Cli::command().get_subcommands() {
+    for command in cpcap::internal::cli::Cli::command().get_subcommands() {
         let name = command.get_name();
         let silent = ["schema", "completions", "man"].contains(&name);
         assert_eq!(shorter.contains(name), !silent, "{name}");

@@ -21,7 +21,7 @@ fn golden_files() {
         assert_eq!((ran.exit.code(), ran.stderr.as_str()), (1, ""), "{name}");
         golden(format!("testdata/golden/resolve/{name}"), &ran.stdout);
     }
-    let ran = resolve(&["testdata/fixtures/resolve", "--write"]);
+    let ran = resolve(&["testdata/fixtures/resolve", "--print"]);
     assert_eq!(ran.exit.code(), 1);
     assert!(
         ran.stderr.contains("the API server would reject spec.provider.workers[2].machine.image"),
@@ -57,11 +57,11 @@ fn json_keeps_its_contract() {
 /// The written Shoot needs no further defaulting, and is equivalent for maintenance and admission.
 #[test]
 fn written_out_values_are_complete() {
-    let written = resolve(&["testdata/fixtures/resolve", "--write"]).stdout;
+    let written = resolve(&["testdata/fixtures/resolve", "--print"]).stdout;
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
     let dir = Dir::with(&[("profile.yaml", &profile), ("shoots.yaml", &written)]);
     assert_eq!(
-        dir.run(&["resolve", "shoots.yaml", "-p", "profile.yaml", "--write"]).stdout,
+        dir.run(&["resolve", "shoots.yaml", "-p", "profile.yaml", "--print"]).stdout,
         written
     );
     let filled = |ran: &Ran| -> Vec<usize> {
@@ -108,7 +108,7 @@ fn write_reports_values_that_it_cannot_edit() {
         ("twice.yaml", &twice),
         ("list.yaml", &list),
     ]);
-    let write = |file: &str| dir.run(&["resolve", file, "-p", "profile.yaml", "--write"]);
+    let write = |file: &str| dir.run(&["resolve", file, "-p", "profile.yaml", "--print"]);
     assert_eq!(write("one.yaml").exit.code(), 0, "{}", write("one.yaml").stderr);
     for (file, reason) in
         [("twice.yaml", "through a YAML alias"), ("list.yaml", "is part of a List")]
@@ -146,7 +146,7 @@ fn exit_codes_reflect_admission() {
     assert_eq!(code(&["whole.yaml"]), 2, "there is no profile");
     assert_eq!(code(&["profile.yaml"]), 2, "there is no Shoot");
     let ran =
-        dir.run_invalid(&["resolve", "short.yaml", "-p", "profile.yaml", "--write", "-f", "json"]);
+        dir.run_invalid(&["resolve", "short.yaml", "-p", "profile.yaml", "--print", "-f", "json"]);
     assert_eq!(ran.exit.code(), 2);
 }
 

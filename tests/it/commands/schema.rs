@@ -4,17 +4,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::base::model::cursor::Cursor;
-use cpcap::base::model::quantity::Quantity;
-use cpcap::base::model::schema::{Type, root};
-use cpcap::base::model::shape;
-use cpcap::base::model::shape::ShapeKind;
-use cpcap::base::source::{Source, Sources};
-use cpcap::gardener::provider;
-use cpcap::gardener::provider::Provider;
-use cpcap::gardener::provider::part::{ProviderConfigSection, Webhook};
-use cpcap::output::schemas;
+use cpcap::internal::analysis::landscape::{
+    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
+};
+use cpcap::internal::base::model::cursor::Cursor;
+use cpcap::internal::base::model::quantity::Quantity;
+use cpcap::internal::base::model::schema::{Type, root};
+use cpcap::internal::base::model::shape;
+use cpcap::internal::base::model::shape::ShapeKind;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::provider;
+use cpcap::internal::gardener::provider::Provider;
+use cpcap::internal::gardener::provider::part::{ProviderConfigSection, Webhook};
+use cpcap::internal::output::schemas;
 use jsonschema::Validator;
 use regex::Regex;
 use serde_json::{Value, json};
@@ -99,7 +101,7 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
 
 fn find_config_type(api_version: &str, kind: &str) -> Option<&'static Type> {
     let header = json!({"apiVersion": api_version, "kind": kind}).to_string();
-    let documents = cpcap::base::yaml::read(&header);
+    let documents = cpcap::internal::base::yaml::read(&header);
     schemas::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
 }
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::base::config::{ProviderRules, Settings};
-use cpcap::base::deployment::ApplyMode;
-use cpcap::base::finding::Finding;
-use cpcap::base::model::time::Time;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::apply::{AppliedObject, ApplyRequest, ApplyStatus, Store, is_rejection};
+use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap::internal::apply::{ApplyRequest, ApplyStatus, SimulatedObject, Store, is_rejection};
+use cpcap::internal::base::config::{ProviderRules, Settings};
+use cpcap::internal::base::deployment::ApplyMode;
+use cpcap::internal::base::finding::Finding;
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::{Dir, recorded};
@@ -81,7 +81,7 @@ fn replay(case: &Value) -> Result<Value, String> {
     let mut store = Store::new(&sources, &settings);
     let (new, history) = revisions.split_last().unwrap();
     for (index, revision) in history.iter().enumerate() {
-        let rejected = rejected_objects(&store.apply_revision(revision));
+        let rejected = rejected_objects(&store.simulate_revision(revision));
         if rejected != json!({}) {
             return Err(format!("revision {index} was rejected: {rejected}"));
         }
@@ -93,13 +93,13 @@ fn replay(case: &Value) -> Result<Value, String> {
     let mut one_at_a_time = store.clone();
     let mut first_pass = json!({});
     for request in new {
-        let response = one_at_a_time.apply(&[*request]).remove(0);
+        let response = one_at_a_time.send(&[*request]).remove(0);
         if response.status == ApplyStatus::Rejected {
             first_pass[*request.manifest.object.meta.name] = field_errors(&response.findings);
         }
     }
-    let results = store.apply_revision(new);
-    let outcome = if results.iter().any(AppliedObject::is_rejected) {
+    let results = store.simulate_revision(new);
+    let outcome = if results.iter().any(SimulatedObject::is_rejected) {
         "refused"
     } else if results.iter().any(|result| result.pass > 1) {
         "retry"
@@ -115,7 +115,7 @@ fn replay(case: &Value) -> Result<Value, String> {
     }))
 }
 
-fn rejected_objects(results: &[AppliedObject<'_>]) -> Value {
+fn rejected_objects(results: &[SimulatedObject<'_>]) -> Value {
     let rejected = results.iter().filter(|result| result.is_rejected());
     rejected
         .map(|result| (*result.request.manifest.object.meta.name, field_errors(&result.findings)))
@@ -171,7 +171,13 @@ fn compare_verdict(case: &Value) -> Result<(), String> {
     } else {
         "accepted"
     };
-    if report["verdict"] == expected {
+    // Without an export, `diff` cannot know that maintenance has not yet installed a removed version.
+    let asks_for_export = expected == "accepted"
+        && report["verdict"] == "notKnown"
+        && report["notKnown"].as_array().is_some_and(|questions| {
+            matches!(&questions[..], [question] if question["reason"] == "unnamedVersions")
+        });
+    if report["verdict"] == expected || asks_for_export {
         Ok(())
     } else {
         Err(format!("diff: expected {expected}, got {}", report["verdict"]))

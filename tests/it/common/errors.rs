@@ -1,8 +1,8 @@
 //! Compares findings with recorded API server errors.
 
-use cpcap::base::config::{Gates, Operation, ProviderRules, Settings};
-use cpcap::base::finding::Finding;
-use cpcap::base::model::time::Time;
+use cpcap::internal::base::config::{Gates, Operation, ProviderRules, Settings};
+use cpcap::internal::base::finding::Finding;
+use cpcap::internal::base::model::time::Time;
 use serde_json::Value;
 
 pub fn settings(case: &Value, operation: Operation) -> Settings {

@@ -1,12 +1,14 @@
 //! Conformance area `maintenance`: image and Kubernetes updates in a Shoot's next maintenance
 //! window.
 
-use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::base::config::Operation;
-use cpcap::base::source::{Source, Sources};
-use cpcap::gardener::effective;
-use cpcap::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan, Outcome, UpdateCause};
-use cpcap::gardener::matching::Matcher;
+use cpcap::internal::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::internal::base::config::Operation;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::maintenance::{
+    Cluster, Maintenance, MaintenancePlan, Outcome, UpdateCause,
+};
+use cpcap::internal::gardener::matching::Matcher;
 use serde_json::{Map, Value, json};
 
 use super::errors::settings;

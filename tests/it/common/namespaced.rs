@@ -3,20 +3,24 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
-use cpcap::base::config::Operation;
-use cpcap::base::finding::Finding;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::lint;
-use cpcap::check::lint::namespaced::{ChildAdmissionStep, validate_child};
-use cpcap::check::rules;
-use cpcap::check::rules::namespaced::view::{NamespacedView, StoredNamespaced};
-use cpcap::check::rules::{ObjectView, ProfileView, RuleCheck, ValidatedPart};
-use cpcap::gardener::capability::Vocabulary;
-use cpcap::gardener::effective;
-use cpcap::gardener::merge;
-use cpcap::gardener::merge::RawObject;
+use cpcap::internal::analysis::landscape::{
+    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
+};
+use cpcap::internal::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
+use cpcap::internal::base::config::Operation;
+use cpcap::internal::base::finding::Finding;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::capability::Vocabulary;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::merge;
+use cpcap::internal::gardener::merge::RawObject;
+use cpcap::internal::linter::lint::lint;
+use cpcap::internal::linter::lint::namespaced::{
+    ChildAdmissionStep, ValidationMode, validate_in_stages,
+};
+use cpcap::internal::linter::rules;
+use cpcap::internal::linter::rules::namespaced::view::{NamespacedView, StoredNamespaced};
+use cpcap::internal::linter::rules::{ObjectView, ProfileView, RuleCheck, ValidatedPart};
 use serde_json::Value;
 
 use super::errors::{compare, mask_architecture_index, server_errors, settings};
@@ -50,13 +54,14 @@ pub fn agrees(case: &Value) -> Result<(), String> {
 
     let parents = ParentIndex::new(&landscape, &context, &settings.provider_rules);
     let child = as_namespaced(item).unwrap();
-    let validated = validate_child(
+    let validated = validate_in_stages(
         item,
         child,
         None,
         old,
         (parents.find(item, child, &sources), &parents),
         &settings,
+        ValidationMode::default(),
     );
     let stored = old.map(|item| StoredNamespaced { item, child: as_namespaced(item).unwrap() });
     let view = NamespacedView::new(item, child, child.spec.clone(), stored, &settings);
@@ -103,13 +108,14 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
         settings(case, if old.is_some() { Operation::Update } else { Operation::Create });
     let parents = ParentIndex::new(&landscape, &context, &settings.provider_rules);
     let child = as_namespaced(item).unwrap();
-    let validated = validate_child(
+    let validated = validate_in_stages(
         item,
         child,
         None,
         old,
         (parents.find(item, child, &sources), &parents),
         &settings,
+        ValidationMode::default(),
     );
     if validated.stage != Some(ChildAdmissionStep::Kubernetes) {
         return Some(Err(format!("the server ends at {:?}", validated.stage)));
@@ -150,7 +156,7 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
 /// The validation errors of the stored parent.
 fn parent_errors(
     item: &DecodedObject<'_>,
-    settings: &cpcap::base::config::Settings,
+    settings: &cpcap::internal::base::config::Settings,
 ) -> Vec<Finding> {
     let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
     let profile = effective::stored(written);
@@ -177,7 +183,7 @@ fn parent_errors(
                     item,
                     old: None,
                     part: None,
-                    apply_mode: cpcap::base::deployment::ApplyMode::default(),
+                    apply_mode: cpcap::internal::base::deployment::ApplyMode::default(),
                     settings,
                 },
                 &mut reporter,
@@ -298,7 +304,7 @@ fn describe_difference(path: &str, wanted: &Value, got: &Value) -> String {
 /// A running API server looks up the parent first, and fails without a field error. The recordings
 /// skipped that step, so this converts findings to what validation alone reports.
 fn without_parent_lookup(mut findings: Vec<Finding>) -> Vec<Finding> {
-    use cpcap::base::finding::{ErrorType, Stage};
+    use cpcap::internal::base::finding::{ErrorType, Stage};
     let lookup_fails = findings.iter().any(|finding| finding.stage == Some(Stage::Mutation));
     for finding in findings.iter_mut().filter(|_| lookup_fails) {
         match finding.rule {

@@ -2,25 +2,27 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::analysis::resolution::parents;
-use cpcap::analysis::resolution::parents::ParentProfile;
-use cpcap::base::config::{Operation, ProviderRules, Settings};
-use cpcap::base::finding::{Finding, Origin, Severity};
-use cpcap::base::model::cloudprofile::{
+use cpcap::internal::analysis::landscape::{
+    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
+};
+use cpcap::internal::analysis::resolution::parents;
+use cpcap::internal::analysis::resolution::parents::ParentProfile;
+use cpcap::internal::base::config::{Operation, ProviderRules, Settings};
+use cpcap::internal::base::finding::{Finding, Origin, Severity};
+use cpcap::internal::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion,
 };
-use cpcap::base::model::cursor::Cursor;
-use cpcap::base::model::namespaced::NamespacedCloudProfile;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::{LintOutcome, lint_with_context};
-use cpcap::gardener::capability::Vocabulary;
-use cpcap::gardener::effective;
-use cpcap::gardener::provider::Provider;
-use cpcap::gardener::provider::config::ProviderImages;
-use cpcap::gardener::provider::fault::WebhookError;
-use cpcap::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
-use cpcap::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
+use cpcap::internal::base::model::cursor::Cursor;
+use cpcap::internal::base::model::namespaced::NamespacedCloudProfile;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::capability::Vocabulary;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::provider::Provider;
+use cpcap::internal::gardener::provider::config::ProviderImages;
+use cpcap::internal::gardener::provider::fault::WebhookError;
+use cpcap::internal::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
+use cpcap::internal::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
+use cpcap::internal::linter::lint::{LintOutcome, lint_with_context};
 use serde_json::{Value, json};
 
 /// Whether an object in the case has a duplicate name outside `providerConfig`. The API server
@@ -131,7 +133,8 @@ fn compare_child(
     parent: &ParentProfile<'_>,
 ) -> Result<(), String> {
     let expect = &case["expect"];
-    let provider = cpcap::gardener::provider::find(*parent.profile.provider_type).unwrap();
+    let provider =
+        cpcap::internal::gardener::provider::find(*parent.profile.provider_type).unwrap();
     let part = part(item, provider);
     let mut profile = child.spec.clone();
     let refers_to_parent = *child.parent.kind == "CloudProfile"
@@ -143,8 +146,8 @@ fn compare_child(
     {
         compare_images(expect, &child.spec, &profile)?;
     }
-    cpcap::gardener::merge::apply_defaults(&mut profile);
-    cpcap::gardener::merge::convert_to_parent_format(&mut profile, &parent.vocabulary);
+    cpcap::internal::gardener::merge::apply_defaults(&mut profile);
+    cpcap::internal::gardener::merge::convert_to_parent_format(&mut profile, &parent.vocabulary);
     let validated =
         provider.validate_child(&profile, &parent.profile, &parent.vocabulary, part.as_ref());
     match validated {
@@ -171,7 +174,8 @@ fn compare_child(
     };
     let merged = provider.merged(&parent_part.config, &part.config, &parent.vocabulary);
     let got =
-        cpcap::gardener::provider::merge::render(provider, &merged, &parent_part, &part).unwrap();
+        cpcap::internal::gardener::provider::merge::render(provider, &merged, &parent_part, &part)
+            .unwrap();
     let wanted = sorted(wanted);
     let got = sorted(&got);
     if wanted == got { Ok(()) } else { Err(format!("merged: expected {wanted}, got {got}")) }
@@ -270,7 +274,7 @@ fn on_profile(
     compare: impl FnOnce(&'static Provider, &DecodedObject<'_>, &CloudProfile<'_>) -> Result<(), String>,
 ) -> Result<(), String> {
     with_profile(case, |item, written| {
-        let provider = cpcap::gardener::provider::find(*written.provider_type).unwrap();
+        let provider = cpcap::internal::gardener::provider::find(*written.provider_type).unwrap();
         compare(provider, item, written)
     })
 }
@@ -462,7 +466,7 @@ fn compare_deferred(
     {
         return None;
     }
-    let documents = cpcap::base::yaml::read(case["input"]["object"].as_str()?);
+    let documents = cpcap::internal::base::yaml::read(case["input"]["object"].as_str()?);
     let tree = &documents.first()?.tree;
     let whole = tree.to_json(tree.root()?);
     let (parent, key) = at.rsplit_once('/')?;

@@ -1,13 +1,15 @@
 //! Conformance area `references`: profile entries that cannot be removed while in use.
 
-use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::analysis::uses::collect;
-use cpcap::analysis::uses::in_use;
-use cpcap::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use cpcap::analysis::uses::version_prefixes::ResolvedPrefixes;
-use cpcap::base::config::Operation;
-use cpcap::base::model::cloudprofile::CloudProfile;
-use cpcap::base::source::{Source, Sources};
+use cpcap::internal::analysis::landscape::{
+    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
+};
+use cpcap::internal::analysis::uses::collect;
+use cpcap::internal::analysis::uses::in_use;
+use cpcap::internal::analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use cpcap::internal::analysis::uses::version_prefixes::ResolvedPrefixes;
+use cpcap::internal::base::config::Operation;
+use cpcap::internal::base::model::cloudprofile::CloudProfile;
+use cpcap::internal::base::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::errors::settings;

@@ -1,7 +1,9 @@
 //! Conformance area `selection`: defaulting, compatibility and flavor selection.
 
-use cpcap::base::model::cloudprofile::{Capabilities, CloudProfile};
-use cpcap::gardener::capability::{BitLayout, SelectionOutcome, Vocabulary, choose_flavor, select};
+use cpcap::internal::base::model::cloudprofile::{Capabilities, CloudProfile};
+use cpcap::internal::gardener::capability::{
+    BitLayout, SelectionOutcome, Vocabulary, choose_flavor, select,
+};
 use serde_json::{Map, Value, json};
 
 use crate::properties::corpus::targets::selection::with_profile;

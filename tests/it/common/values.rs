@@ -1,10 +1,10 @@
 //! Compares parsed quantities, durations, times and names with the results recorded in
 //! `values.jsonl`.
 
-use cpcap::base::model::duration::Duration;
-use cpcap::base::model::name;
-use cpcap::base::model::quantity::Quantity;
-use cpcap::base::model::time::Time;
+use cpcap::internal::base::model::duration::Duration;
+use cpcap::internal::base::model::name;
+use cpcap::internal::base::model::quantity::Quantity;
+use cpcap::internal::base::model::time::Time;
 use serde_json::{Value, json};
 
 /// Checks one case. The error shows the expected and actual results.

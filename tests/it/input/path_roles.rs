@@ -116,7 +116,7 @@ fn the_old_revision_of_lint_is_rendered() {
 
 #[test]
 #[ignore = "needs kustomize"]
-fn an_overlay_without_settings_is_rendered_on_request_or_named() {
+fn an_overlay_without_settings_is_rendered() {
     let dir = open("overlays");
     let expected = answer(&dir, "maintain drafts/api.yaml --landscape live --now 2027-04-01");
     let compared = run(&dir, &format!("diff dev live {NOW}")).1;
@@ -126,8 +126,7 @@ fn an_overlay_without_settings_is_rendered_on_request_or_named() {
     for way in ["live", "--with live", "--with live/images.yaml", "--profile live"] {
         let command = format!("maintain drafts/api.yaml {way} --now 2027-04-01");
         assert_eq!(answer(&dir, &format!("{command} --render")), expected, "{way}");
-        let (_, _, messages) = run(&dir, &command);
-        assert!(messages.contains("not applied; pass --render"), "{way}: {messages}");
+        assert_eq!(answer(&dir, &command), expected, "{way}");
     }
     let (_, output, _) = run(&dir, &format!("diff dev live --render --with shoots {NOW}"));
     assert_eq!(output, compared);
@@ -135,19 +134,20 @@ fn an_overlay_without_settings_is_rendered_on_request_or_named() {
 
 #[test]
 #[ignore = "needs helm and kustomize"]
-fn a_path_that_several_landscapes_use_is_read_as_it_is_with_a_note() {
+fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
     let dir = open("overlays");
     dir.write("export.txt", std::fs::read(dir.path().join("base/profile.yaml")).unwrap());
-    for command in [
-        "maintain drafts/api.yaml --with .",
-        "maintain drafts/api.yaml --with base/profile.yaml",
-        "table base/profile.yaml",
-        "resolve shoots/web.yaml --with . -f json",
-        "lint base/profile.yaml --stored export.txt",
-        "lint shoots/web.yaml --old shoots/web.yaml",
+    // A named file that the landscapes share is read as it is. A draft does not say which overlay applies.
+    for (command, expected) in [
+        ("maintain drafts/api.yaml --with .", 2),
+        ("resolve shoots/web.yaml --with . -f json", 0),
+        ("maintain drafts/api.yaml --with base/profile.yaml", 0),
+        ("table base/profile.yaml", 0),
+        ("lint base/profile.yaml --stored export.txt", 0),
+        ("lint shoots/web.yaml --old shoots/web.yaml", 0),
     ] {
         let (code, _, messages) = run(&dir, &format!("{command} {NOW}"));
-        assert_eq!(code, 0, "{command}: {messages}");
+        assert_eq!(code, expected, "{command}: {messages}");
         assert!(messages.contains("--landscape (dev, live)"), "{command}: {messages}");
         let (code, _, messages) = run(&dir, &format!("{command} --landscape live {NOW}"));
         assert!(code == 0 && !messages.contains("--landscape"), "{command}: {messages}");

@@ -2,12 +2,12 @@
 //! the files in `testdata/fixtures/small`, and runs the other commands on a sample. Pathological inputs are
 //! in `tests/it/input/hostile.rs`, and `fuzz/main.rs` generates random ones.
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::{Gates, Settings};
-use cpcap::base::model::time::Time;
-use cpcap::base::source::{Source, Sources};
-use cpcap::base::yaml;
-use cpcap::check::lint::lint;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::{Gates, Settings};
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::base::yaml;
+use cpcap::internal::linter::lint::lint;
 
 use crate::common::sweep::{Sample, check_in_parallel};
 use crate::common::{Dir, parse_args, recorded};

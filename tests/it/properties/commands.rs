@@ -353,7 +353,7 @@ fn render_prints_equivalent_yaml_and_json() {
         if yaml.is_empty() {
             return;
         }
-        let read = cpcap::base::yaml::read(&yaml);
+        let read = cpcap::internal::base::yaml::read(&yaml);
         let values: Vec<Value> = read
             .iter()
             .map(|document| {
@@ -390,12 +390,12 @@ fn resolve_is_idempotent() {
             ("shoot.yaml", &objects[2].to_string()),
         ]);
         // Most generated profiles have errors, but an export is taken as accepted.
-        let first = dir.run(&["resolve", "shoot.yaml", "--stored", "profiles.yaml", "--write"]);
+        let first = dir.run(&["resolve", "shoot.yaml", "--stored", "profiles.yaml", "--print"]);
         if first.stdout.is_empty() {
             return;
         }
         dir.write("again.yaml", &first.stdout);
-        let second = dir.run(&["resolve", "again.yaml", "--stored", "profiles.yaml", "--write"]);
+        let second = dir.run(&["resolve", "again.yaml", "--stored", "profiles.yaml", "--print"]);
         assert_eq!(
             (second.exit.code(), &second.stdout),
             (first.exit.code(), &first.stdout),

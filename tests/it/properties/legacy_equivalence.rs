@@ -1,11 +1,11 @@
 //! Equivalent legacy and capability profiles give workers the same provider image.
 
-use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::base::source::{Source, Sources};
-use cpcap::gardener::effective;
-use cpcap::gardener::provider::Provider;
-use cpcap::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
-use cpcap::gardener::provider::part::ProviderConfigSection;
+use cpcap::internal::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::provider::Provider;
+use cpcap::internal::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
+use cpcap::internal::gardener::provider::part::ProviderConfigSection;
 use fastrand::Rng;
 use serde_json::{Map, Value, json};
 
@@ -276,12 +276,13 @@ fn look_up_all(
     let item = &landscape.items[0];
     assert!(item.shape.is_empty());
     let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
-    let provider: &'static Provider = cpcap::gardener::provider::find(form.provider).unwrap();
+    let provider: &'static Provider =
+        cpcap::internal::gardener::provider::find(form.provider).unwrap();
     let part =
         ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider)
             .unwrap();
     assert!(
-        part.undecodable(cpcap::gardener::provider::part::Webhook::Validator).is_none(),
+        part.undecodable(cpcap::internal::gardener::provider::part::Webhook::Validator).is_none(),
         "{profile}"
     );
     let mut mutated = (**written).clone();

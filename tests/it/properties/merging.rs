@@ -1,15 +1,17 @@
 //! Properties of merging a NamespacedCloudProfile into its parent, on the recorded inputs.
 
-use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
-use cpcap::analysis::resolution::parents::{
+use cpcap::internal::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use cpcap::internal::analysis::resolution::parents::{
     MergedChild, ParentIndex, ParentProfile, as_namespaced,
 };
-use cpcap::base::config::ProviderRules;
-use cpcap::base::model::cloudprofile::CloudProfile;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::namespaced::{ChildAdmissionStep, validate_child};
-use cpcap::check::rules::namespaced::view::{NamespacedView, StoredNamespaced};
-use cpcap::gardener::merge;
+use cpcap::internal::base::config::ProviderRules;
+use cpcap::internal::base::model::cloudprofile::CloudProfile;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::merge;
+use cpcap::internal::linter::lint::namespaced::{
+    ChildAdmissionStep, ValidationMode, validate_in_stages,
+};
+use cpcap::internal::linter::rules::namespaced::view::{NamespacedView, StoredNamespaced};
 use serde_json::{Value, json};
 
 use crate::properties::corpus::targets::objects::{
@@ -160,8 +162,10 @@ fn an_update_that_changes_nothing_is_admitted() {
         if object.contains("[]") {
             continue;
         }
-        let settings =
-            crate::common::errors::settings(&case, cpcap::base::config::Operation::Update);
+        let settings = crate::common::errors::settings(
+            &case,
+            cpcap::internal::base::config::Operation::Update,
+        );
         let stage = with_both(parent, object, |_, item| {
             let child = as_namespaced(item).unwrap();
             let view = NamespacedView::new(
@@ -173,13 +177,14 @@ fn an_update_that_changes_nothing_is_admitted() {
             );
             let nothing_dropped = view.prepared.dropped == merge::DroppedVersions::default();
             nothing_dropped.then(|| {
-                validate_child(
+                validate_in_stages(
                     item,
                     child,
                     None,
                     Some(item),
                     (None, &ParentIndex::default()),
                     &settings,
+                    ValidationMode::default(),
                 )
                 .stage
             })
@@ -191,8 +196,10 @@ fn an_update_that_changes_nothing_is_admitted() {
     }
     assert!(count > 10);
     // Without a stored object, the missing parent is found.
-    let settings =
-        crate::common::errors::settings(&cases()[0], cpcap::base::config::Operation::Create);
+    let settings = crate::common::errors::settings(
+        &cases()[0],
+        cpcap::internal::base::config::Operation::Create,
+    );
     let mut sources = Sources::default();
     let input = InputFile { file: sources.add(Source::new("child.yaml", EMPTY)), fault: None };
     let files = parse_files(&sources, &[input]);
@@ -205,7 +212,16 @@ fn an_update_that_changes_nothing_is_admitted() {
         .map(|_| ());
     assert!(parent.is_none());
     assert_eq!(
-        validate_child(item, child, None, None, (None, &ParentIndex::default()), &settings).stage,
+        validate_in_stages(
+            item,
+            child,
+            None,
+            None,
+            (None, &ParentIndex::default()),
+            &settings,
+            ValidationMode::default()
+        )
+        .stage,
         Some(ChildAdmissionStep::Parent)
     );
 }

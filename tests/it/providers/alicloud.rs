@@ -1,6 +1,6 @@
 //! Alicloud extension rules.
 
-use cpcap::gardener::provider::part::Webhook;
+use cpcap::internal::gardener::provider::part::Webhook;
 
 use crate::providers::run::{artifact, merged, mutated, pointed, undecodable};
 use crate::providers::{VOCABULARY, child_validator, validator};

@@ -2,7 +2,7 @@
 
 use super::run::{look_up, on_profile, pointed, undecodable};
 use super::validator;
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 /// One version with these fields.
 fn config(fields: &str) -> String {

@@ -2,7 +2,7 @@
 
 use super::run::{look_up, on_profile, pointed};
 use super::validator;
-use cpcap::gardener::provider::part::Webhook;
+use cpcap::internal::gardener::provider::part::Webhook;
 
 const ZONES: &str = "  regions: [{name: fsn1, zones: [{name: fsn1-dc14}]}, \
     {name: hel1, zones: [{name: a}, {name: b}]}]\n";

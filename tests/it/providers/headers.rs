@@ -1,7 +1,7 @@
 //! How extensions decode `apiVersion` and `kind` (`docs/gardener/providers/README.md#decoding`),
 //! and how a merged `providerConfig` gets them.
 
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 use crate::providers::run::{merged_part, on_profile, undecodable};
 

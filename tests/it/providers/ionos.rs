@@ -2,7 +2,7 @@
 
 use super::run::{look_up, undecodable};
 use super::validator;
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 const IMAGES: &str =
     "    machineImages: [{name: gl, versions: [{version: 1.0.0, imageName: i}]}]\n";

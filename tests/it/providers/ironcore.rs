@@ -1,6 +1,6 @@
 //! IronCore extension rules for CloudProfiles, NamespacedCloudProfiles and image lookup.
 
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, on_profile, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};
@@ -128,8 +128,9 @@ fn capability_profiles_use_the_defaulted_architectures() {
          capabilityFlavors: [{{architecture: [amd64]}}, {{architecture: [arm64]}}]}}]}}]\n"
     );
     let found = on_profile("ironcore", &core, MAPPED, |profile| {
-        let core = cpcap::gardener::effective::stored(profile.written);
-        let vocabulary = cpcap::gardener::capability::Vocabulary::new(&core.machine_capabilities);
+        let core = cpcap::internal::gardener::effective::stored(profile.written);
+        let vocabulary =
+            cpcap::internal::gardener::capability::Vocabulary::new(&core.machine_capabilities);
         profile
             .provider
             .validate(&core, &vocabulary, profile.part)

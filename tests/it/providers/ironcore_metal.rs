@@ -1,6 +1,6 @@
 //! Differences between ironcore-metal and GCP. The GCP tests cover the shared code.
 
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, mutated, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};

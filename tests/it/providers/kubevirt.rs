@@ -2,7 +2,7 @@
 
 use super::run::{look_up, pointed, undecodable};
 use super::validator;
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 const IMAGE: &str = "  machineImages: [{name: gl, versions: [{version: 1.0.0}, \
     {version: 2.0.0}]}, {name: other, versions: [{version: 1.0.0}]}]\n";

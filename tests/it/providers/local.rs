@@ -1,6 +1,6 @@
 //! provider-local rules for CloudProfiles, NamespacedCloudProfiles and image lookup.
 
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, merged, mutated, pointed, undecodable};
 use super::{VOCABULARY, child_validator, validator};

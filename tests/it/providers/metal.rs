@@ -2,7 +2,7 @@
 
 use super::run::{look_up, pointed, undecodable, updated};
 use super::validator;
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 const REGIONS: &str = "  regions: [{name: eu, zones: [{name: p2}, {name: p1}]}]\n";
 const AT: &str = "spec.providerConfig.metalControlPlanes.prod";

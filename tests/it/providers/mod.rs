@@ -21,7 +21,7 @@ pub(crate) mod settings;
 mod stackit;
 mod vsphere;
 
-use cpcap::gardener::provider::fault::WebhookError;
+use cpcap::internal::gardener::provider::fault::WebhookError;
 
 /// The `machineCapabilities` that most tests use.
 pub const VOCABULARY: &str = "  machineCapabilities: \

@@ -1,21 +1,21 @@
 //! Builds profiles from a spec and a `providerConfig`, and formats webhook and lookup results as
 //! short strings.
 
-use cpcap::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::analysis::resolution::parents;
-use cpcap::analysis::resolution::parents::ParentProfile;
-use cpcap::base::model::cloudprofile::{
+use cpcap::internal::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap::internal::analysis::resolution::parents;
+use cpcap::internal::analysis::resolution::parents::ParentProfile;
+use cpcap::internal::base::model::cloudprofile::{
     Capabilities, Capability, CloudProfile, MachineImage, MachineImageVersion,
 };
-use cpcap::base::model::cursor::Cursor;
-use cpcap::base::source::{Source, Sources};
-use cpcap::gardener::capability::Vocabulary;
-use cpcap::gardener::effective;
-use cpcap::gardener::merge;
-use cpcap::gardener::provider::Provider;
-use cpcap::gardener::provider::fault::WebhookError;
-use cpcap::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
-use cpcap::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
+use cpcap::internal::base::model::cursor::Cursor;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::gardener::capability::Vocabulary;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::merge;
+use cpcap::internal::gardener::provider::Provider;
+use cpcap::internal::gardener::provider::fault::WebhookError;
+use cpcap::internal::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
+use cpcap::internal::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
 use serde_json::Value;
 
 /// A CloudProfile as written, with its `providerConfig`.
@@ -55,7 +55,7 @@ pub fn on_profile<R>(
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
     let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
-    let provider = cpcap::gardener::provider::find(provider).unwrap();
+    let provider = cpcap::internal::gardener::provider::find(provider).unwrap();
     let part =
         ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider);
     check(&Profile { provider, text: item.text, written, part: part.as_ref() })
@@ -82,7 +82,7 @@ pub fn on_child<R>(
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
     let parent = ParentProfile::new(&context.items[0]).unwrap();
-    let provider = cpcap::gardener::provider::find(provider).unwrap();
+    let provider = cpcap::internal::gardener::provider::find(provider).unwrap();
     let part =
         ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider);
     let parent_part =
@@ -200,8 +200,13 @@ pub fn merged_part(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value 
         let part = child.part.unwrap();
         let merged =
             child.provider.merged(&parent_part.config, &part.config, &child.parent.vocabulary);
-        cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)
-            .unwrap()
+        cpcap::internal::gardener::provider::merge::render(
+            child.provider,
+            &merged,
+            parent_part,
+            part,
+        )
+        .unwrap()
     })
 }
 

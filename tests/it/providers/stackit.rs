@@ -1,6 +1,6 @@
 //! The differences between stackit and openstack.
 
-use cpcap::gardener::provider::part::Webhook;
+use cpcap::internal::gardener::provider::part::Webhook;
 
 use crate::providers::run::{artifact, merged_part, mutated, undecodable};
 use crate::providers::{VOCABULARY, child_validator, validator};

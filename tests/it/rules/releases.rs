@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 use std::fs;
 
-use cpcap::base::config::release::ReleaseEffect::{
+use cpcap::internal::base::config::release::ReleaseEffect::{
     AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,
 };
-use cpcap::base::config::release::{CHANGES, GardenerRelease};
+use cpcap::internal::base::config::release::{CHANGES, GardenerRelease};
 use serde_json::{Value, json};
 
 use crate::common::{Dir, golden, root};

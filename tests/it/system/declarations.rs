@@ -34,7 +34,7 @@ fn find_literals<'t>(code: &'t str, names: &HashSet<&str>) -> Vec<(&'t str, &'t 
 
 #[test]
 fn only_its_own_module_names_a_rule() {
-    let names = cpcap::rules::all().map(|rule| rule.name).collect();
+    let names = cpcap::internal::linter::rules::all().map(|rule| rule.name).collect();
     let mut own = 0;
     let mut others = Vec::new();
     for (path, code) in list_sources() {
@@ -54,7 +54,8 @@ fn only_its_own_module_names_a_rule() {
 
 #[test]
 fn only_its_own_modules_name_a_provider() {
-    let names: HashSet<_> = cpcap::provider::ALL.iter().map(|provider| provider.name).collect();
+    let names: HashSet<_> =
+        cpcap::internal::gardener::provider::ALL.iter().map(|provider| provider.name).collect();
     let modules: Vec<_> = names.iter().map(|name| name.replace('-', "_")).collect();
     let mut own = 0;
     let mut others = Vec::new();

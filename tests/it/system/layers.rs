@@ -30,17 +30,14 @@ fn modules() -> BTreeMap<String, String> {
 
 /// Each layer may import only those before it.
 const LAYERS: &[&str] = &[
-    "base", "gardener", "analysis", "edit", "linter", "apply", "compare", "ops", "library",
-    "output", "host", "input", "lsp", "cli",
+    "base", "gardener", "analysis", "edit", "linter", "apply", "compare", "ops", "output",
+    "library", "host", "input", "lsp", "cli", "internal",
 ];
 
-/// The source of a module without comments, unit tests and the released path `analysis::impact`.
+/// The source of a module without comments and unit tests.
 fn production_code(text: &str) -> String {
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
-    let lines = text
-        .lines()
-        .filter(|line| !line.trim_start().starts_with("//"))
-        .filter(|line| *line != "pub use crate::compat::impact;");
+    let lines = text.lines().filter(|line| !line.trim_start().starts_with("//"));
     lines.flat_map(|line| ["\n", line]).collect()
 }
 
@@ -51,12 +48,9 @@ fn layers_import_only_earlier_layers() {
     let mut violations = Vec::new();
     for (module, text) in &modules() {
         let layer = module.split("::").next().unwrap();
-        if layer == "compat" {
-            continue;
-        }
         let own = position(layer).unwrap_or_else(|| panic!("`{layer}` is not a layer"));
         for found in import.captures_iter(text) {
-            if &found[1] != "docs_url" && position(&found[1]).is_none_or(|used| used > own) {
+            if position(&found[1]).is_none_or(|used| used > own) {
                 violations.push(format!("{module} uses {}", &found[0]));
             }
         }

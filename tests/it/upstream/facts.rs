@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use cpcap::base::config::Gates;
-use cpcap::base::config::release::ReleaseEffect::{AddsField, RemovesField};
-use cpcap::base::config::release::{Behavior, CHANGES, GardenerRelease};
-use cpcap::base::model::schema::{self, Shape, Type};
-use cpcap::gardener::shoot::validation::shoot_config_types;
+use cpcap::internal::base::config::Gates;
+use cpcap::internal::base::config::release::ReleaseEffect::{AddsField, RemovesField};
+use cpcap::internal::base::config::release::{Behavior, CHANGES, GardenerRelease};
+use cpcap::internal::base::model::schema::{self, Shape, Type};
+use cpcap::internal::gardener::shoot::validation::shoot_config_types;
 use serde_json::{Value, json};
 
 use super::{assert_none, fresh_recording, recordings};
@@ -93,7 +93,7 @@ fn extension_fields_agree() {
     let mut differences = Vec::new();
     for (_, facts) in all_facts() {
         for (name, extension) in facts["extensions"].as_object().unwrap() {
-            let provider = cpcap::gardener::provider::find(name).unwrap();
+            let provider = cpcap::internal::gardener::provider::find(name).unwrap();
             let mut types: BTreeMap<&str, &Type> = provider.others.iter().copied().collect();
             types.insert("CloudProfileConfig", provider.config.unwrap());
             types.extend(
@@ -129,7 +129,7 @@ fn gardener_feature_gates_agree() {
                     "default": release.has(Behavior::NginxIngressOffByDefault),
                     "locked": release.has(Behavior::NginxIngressGateLocked),
                 }),
-                _ if cpcap::base::config::known_gate(name).is_err() => Value::Null,
+                _ if cpcap::internal::base::config::known_gate(name).is_err() => Value::Null,
                 _ => {
                     let default = Gates::for_version(release.minor()).is_on(name);
                     json!({"default": default, "locked": false})

@@ -2,6 +2,8 @@
 
 use std::io::{self, Read};
 
+use encoding_rs::{UTF_16BE, UTF_16LE};
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
 
 use super::ExportError;
@@ -47,7 +49,8 @@ pub(crate) fn decode<'a>(input: impl Read + 'a) -> Result<Box<dyn Read + 'a>, Ex
     }
     Ok(match detect_utf16(&head) {
         Some(is_big_endian) => {
-            Box::new(Utf16Reader { input, is_big_endian, decoded: io::Cursor::default() })
+            let encoding = if is_big_endian { UTF_16BE } else { UTF_16LE };
+            Box::new(DecodeReaderBytesBuilder::new().encoding(Some(encoding)).build(input))
         }
         None => input,
     })
@@ -83,37 +86,5 @@ impl<R: Read> Read for GzipReader<R> {
             return Err(io::Error::other(ExportError::CompressionRatio));
         }
         Ok(count)
-    }
-}
-
-/// Converts UTF-16 to UTF-8. Invalid data becomes NUL, which is then refused with its line number.
-struct Utf16Reader<R> {
-    input: R,
-    is_big_endian: bool,
-    decoded: io::Cursor<String>,
-}
-
-impl<R: Read> Utf16Reader<R> {
-    fn decode_chunk(&mut self) -> io::Result<String> {
-        let to_unit = if self.is_big_endian { u16::from_be_bytes } else { u16::from_le_bytes };
-        let mut bytes = Vec::new();
-        self.input.by_ref().take(64 << 10).read_to_end(&mut bytes)?;
-        // A surrogate pair must not be split between chunks.
-        let last = bytes.last_chunk().copied().map(to_unit);
-        if matches!(last, Some(0xD800..0xDC00)) {
-            self.input.by_ref().take(2).read_to_end(&mut bytes)?;
-        }
-        let (pairs, odd_byte) = bytes.as_chunks();
-        let characters = char::decode_utf16(pairs.iter().copied().map(to_unit));
-        Ok(characters.map(Result::unwrap_or_default).chain(odd_byte.iter().map(|_| '\0')).collect())
-    }
-}
-
-impl<R: Read> Read for Utf16Reader<R> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if self.decoded.position() == self.decoded.get_ref().len() as u64 {
-            self.decoded = io::Cursor::new(self.decode_chunk()?);
-        }
-        self.decoded.read(buffer)
     }
 }

@@ -17,61 +17,25 @@ use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 
-pub use super::risk::RISK_NAMES;
 pub(crate) use catalog_capabilities::ConfiguredMapping;
-pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
-pub use policy::{AcceptedRisk, CheckPolicy};
-pub use read::{KEYS, ValueParsers, read, read_configuration};
-pub use schema::Schema;
+pub(crate) use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
+pub(crate) use policy::{AcceptedRisk, CheckPolicy};
+pub use read::{KEYS, ValueParsers, read_configuration};
+pub(crate) use schema::Schema;
 
 /// The name of the file.
-pub const NAME: &str = ".cpcap.yaml";
+pub(crate) const NAME: &str = ".cpcap.yaml";
 
-/// Everything that a configuration file sets. Dereferences to its general settings.
+/// Everything that a configuration file sets. Each list or map entry has its own span.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Configuration {
-    /// Rule selection, input paths and feature gates.
-    pub general: ConfigFile,
-    /// `landscapes`: the Gardener installations that the repository describes.
-    pub landscapes: Vec<LandscapeConfig>,
-    /// `check`: the policy of `cpcap check`.
-    pub policy: CheckPolicy,
-    /// `gardener-version`, including the patch version.
-    pub gardener_release: Option<GardenerRelease>,
-    /// `apply-mode`: how manifests are sent to the API server.
-    pub apply_mode: Option<Spanned<ApplyMode>>,
-    /// `extra-fields`: the fields that every landscape has in addition to those that cpcap knows.
-    pub(crate) extra_fields: Vec<DeclaredField>,
-    /// `stored`: exports of the garden cluster that apply to every landscape.
-    pub(crate) stored: Vec<Spanned<String>>,
-    /// `machine-catalog`: the clouds' lists of machine types.
-    pub(crate) machine_catalogs: Vec<Spanned<String>>,
-    /// `catalog-capabilities`: what the values of capabilities are called in those lists.
-    pub(crate) catalog_capabilities: Vec<ConfiguredMapping>,
-    /// The entries that are valid, but have no effect.
-    pub(crate) warnings: Vec<ConfigProblem>,
-}
-
-impl std::ops::Deref for Configuration {
-    type Target = ConfigFile;
-
-    fn deref(&self) -> &ConfigFile {
-        &self.general
-    }
-}
-
-/// The general settings of a configuration file. Each list or map entry has its own span.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct ConfigFile {
     /// `select`, `ignore` and `severity` for all files.
     pub rules: RuleChoice,
     /// `deny`: the failing severity.
     pub deny: Option<Spanned<Severity>>,
     /// `level`: the minimum severity to show.
     pub level: Option<Spanned<Severity>>,
-    /// `gardener-version`: the minor version of 1.x.
-    pub gardener_minor: Option<Spanned<u64>>,
     /// `feature-gates`: names of gates, and whether each is on.
     pub feature_gates: Vec<Spanned<(String, bool)>>,
     /// `provider-rules`: which provider's validation applies.
@@ -84,6 +48,24 @@ pub struct ConfigFile {
     pub baseline: Option<Spanned<String>>,
     /// `overrides`: rule settings for specific paths.
     pub overrides: Vec<PathOverride>,
+    /// `landscapes`: the Gardener installations that the repository describes.
+    pub landscapes: Vec<LandscapeConfig>,
+    /// `check`: the policy of `cpcap check`.
+    pub policy: CheckPolicy,
+    /// `gardener-version`: the release to simulate.
+    pub gardener_release: Option<Spanned<GardenerRelease>>,
+    /// `apply-mode`: how manifests are sent to the API server.
+    pub apply_mode: Option<Spanned<ApplyMode>>,
+    /// `extra-fields`: the fields that every landscape has in addition to those that cpcap knows.
+    pub(crate) extra_fields: Vec<DeclaredField>,
+    /// `stored`: exports of the garden cluster that apply to every landscape.
+    pub(crate) stored: Vec<Spanned<String>>,
+    /// `machine-catalog`: the clouds' lists of machine types.
+    pub(crate) machine_catalogs: Vec<Spanned<String>>,
+    /// `catalog-capabilities`: what the values of capabilities are called in those lists.
+    pub(crate) catalog_capabilities: Vec<ConfiguredMapping>,
+    /// The entries that are valid, but have no effect.
+    pub(crate) warnings: Vec<ConfigProblem>,
 }
 
 /// Rule selection and severity overrides.
@@ -128,7 +110,3 @@ impl fmt::Display for ProviderRules {
         })
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ConfigProblem as Problem, PathOverride as Override, ValueParsers as Words};

@@ -1,8 +1,6 @@
 //! Converts a configuration file's YAML tree to settings. Invalid values are reported and omitted.
 
-use crate::base::config::file::{
-    ConfigFile, ConfigProblem, Configuration, PathOverride, RuleChoice,
-};
+use crate::base::config::file::{ConfigProblem, Configuration, PathOverride, RuleChoice};
 use crate::base::config::{ProviderRules, validate_gate_release};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
@@ -15,7 +13,7 @@ use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
 /// The keys of the file, in the order of its documentation.
-pub const KEYS: [&str; 12] = [
+pub const KEYS: [&str; 19] = [
     "select",
     "ignore",
     "severity",
@@ -28,9 +26,6 @@ pub const KEYS: [&str; 12] = [
     "exclude",
     "baseline",
     "overrides",
-];
-/// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
-pub(super) const EXTRA_KEYS: &[&str] = &[
     "apply-mode",
     "extra-fields",
     "landscapes",
@@ -51,17 +46,6 @@ pub struct ValueParsers {
     pub provider: fn(&str) -> Result<ProviderRules, String>,
     /// Validates a path pattern.
     pub pattern: fn(&str) -> Result<String, String>,
-}
-
-/// Parses the general settings of a configuration file.
-#[must_use]
-pub fn read(
-    documents: &[YamlDocument<'_>],
-    text: &str,
-    parsers: ValueParsers,
-) -> (ConfigFile, Vec<ConfigProblem>) {
-    let (configuration, problems) = read_configuration(documents, text, parsers);
-    (configuration.general, problems)
 }
 
 /// Parses a configuration file and collects its problems. An empty file sets nothing.
@@ -135,23 +119,15 @@ impl<'t> ConfigParser<'t, '_> {
         });
     }
 
-    fn read_root(&mut self, root: NodeId, configuration: &mut Configuration) {
-        let file = &mut configuration.general;
-        for ConfigEntry { key, node, .. } in
-            self.entries(root, "", &[&KEYS[..], EXTRA_KEYS].concat())
-        {
+    fn read_root(&mut self, root: NodeId, file: &mut Configuration) {
+        for ConfigEntry { key, node, .. } in self.entries(root, "", &KEYS) {
             match key {
                 "select" => file.rules.select = self.selectors(node, key),
                 "ignore" => file.rules.ignore = self.selectors(node, key),
                 "severity" => file.rules.severity = self.severities(node, key),
                 "deny" => file.deny = self.level(node, key),
                 "level" => file.level = self.level(node, key),
-                "gardener-version" => {
-                    let release = self.version(node, key);
-                    file.gardener_minor =
-                        release.map(|release| Spanned::new(release.minor(), release.span));
-                    configuration.gardener_release = release.map(|release| release.value);
-                }
+                "gardener-version" => file.gardener_release = self.version(node, key),
                 "feature-gates" => file.feature_gates = self.gates(node, key),
                 "provider-rules" => file.provider_rules = self.provider(node, key),
                 "with" => file.with = self.strings(node, key, "paths"),
@@ -160,22 +136,24 @@ impl<'t> ConfigParser<'t, '_> {
                     let path = self.scalar(node, key, "a path");
                     file.baseline = path.map(|path| Spanned::new(path.value.to_owned(), path.span));
                 }
-                "apply-mode" => configuration.apply_mode = self.apply_mode(node, key),
-                "extra-fields" => configuration.extra_fields = self.extra_fields(node, key),
-                "landscapes" => configuration.landscapes = self.landscapes(node, key),
-                "stored" => configuration.stored = self.strings(node, key, "paths"),
+                "apply-mode" => file.apply_mode = self.apply_mode(node, key),
+                "extra-fields" => file.extra_fields = self.extra_fields(node, key),
+                "landscapes" => file.landscapes = self.landscapes(node, key),
+                "stored" => file.stored = self.strings(node, key, "paths"),
                 "machine-catalog" => {
-                    configuration.machine_catalogs = self.strings(node, key, "paths");
+                    file.machine_catalogs = self.strings(node, key, "paths");
                 }
                 "catalog-capabilities" => {
-                    configuration.catalog_capabilities = self.catalog_capabilities(node, key);
+                    file.catalog_capabilities = self.catalog_capabilities(node, key);
                 }
-                "check" => configuration.policy = self.policy(node, key),
-                _ => file.overrides = self.overrides(node, key),
+                "check" => file.policy = self.policy(node, key),
+                "overrides" => file.overrides = self.overrides(node, key),
+                // `entries` has reported any other key.
+                _ => {}
             }
         }
         // Gates are checked last, because the version may follow them in the file.
-        let minor = file.gardener_minor.map(|minor| minor.value);
+        let minor = file.gardener_release.map(|release| release.minor());
         self.validate_gates(&file.feature_gates, "feature-gates", minor);
     }
 
@@ -269,7 +247,7 @@ impl<'t> ConfigParser<'t, '_> {
         let name = self.scalar(node, field, "an apply mode")?;
         let mode = ApplyMode::from_name(name.value);
         if mode.is_none() {
-            let available = ApplyMode::SUPPORTED.iter().map(|mode| mode.as_str());
+            let available = ApplyMode::ALL.iter().map(|mode| mode.as_str());
             let message = format!(
                 "unknown apply mode `{}` (available: {})",
                 name.value.escape_debug(),

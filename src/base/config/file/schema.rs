@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 
+use crate::base::config::risk::RISK_NAMES;
+
 /// The cpcap configuration file, `.cpcap.yaml`. Flags take precedence over it.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename_all = "kebab-case", deny_unknown_fields)]
-pub struct Schema {
+pub(crate) struct Schema {
     /// Rules or groups to enable, or `all`.
     select: Option<Selectors>,
     /// Rules or groups to disable. If a rule is also selected, the more specific selector wins.
@@ -218,12 +220,12 @@ struct AcceptedRiskSchema {
 
 /// A way in which a change harms an existing Shoot.
 #[derive(Debug, JsonSchema)]
-#[schemars(rename = "Risk", extend("enum" = super::RISK_NAMES))]
+#[schemars(rename = "Risk", extend("enum" = RISK_NAMES))]
 struct RiskSchema(String);
 
 /// A risk, or `default` for all that fail by default.
 #[derive(Debug, JsonSchema)]
-#[schemars(rename = "FailingRisk", extend("enum" = [&[super::policy::DEFAULT_RISKS], super::RISK_NAMES].concat()))]
+#[schemars(rename = "FailingRisk", extend("enum" = [&[super::policy::DEFAULT_RISKS], RISK_NAMES].concat()))]
 struct FailingRiskSchema(String);
 
 /// Rule settings for specific paths.
@@ -286,7 +288,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::Schema;
-    use crate::base::config::file::read::{EXTRA_KEYS, KEYS, OVERRIDE_KEYS};
+    use crate::base::config::file::read::{KEYS, OVERRIDE_KEYS};
 
     #[test]
     fn the_schema_has_the_keys_of_the_reader() {
@@ -296,7 +298,7 @@ mod tests {
         };
         assert_eq!(
             keys(schema.as_value()),
-            KEYS.iter().chain(EXTRA_KEYS).map(|key| (*key).to_owned()).collect::<BTreeSet<_>>()
+            KEYS.iter().map(|key| (*key).to_owned()).collect::<BTreeSet<_>>()
         );
         assert_eq!(
             keys(&schema.as_value()["$defs"]["Override"]),

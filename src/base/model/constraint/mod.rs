@@ -8,9 +8,9 @@ use super::version::{MAX_VERSION_BYTES, Version, cmp_pre_release, is_pre_release
 
 /// The longest constraint text that Gardener accepts, in bytes
 /// (`docs/gardener/versions.md#constraints`).
-pub const MAX_CONSTRAINT_BYTES: usize = 512;
+pub(crate) const MAX_CONSTRAINT_BYTES: usize = 512;
 /// The most alternatives that one constraint may have (`docs/gardener/versions.md#constraints`).
-pub const MAX_ALTERNATIVES: usize = 32;
+pub(crate) const MAX_ALTERNATIVES: usize = 32;
 
 /// A constraint: a version meets it if it meets all comparisons of one alternative
 /// (`docs/gardener/versions.md#constraints`).

@@ -13,13 +13,13 @@ use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// The API group of the three kinds.
-pub const GROUP: &str = "core.gardener.cloud";
+pub(crate) const GROUP: &str = "core.gardener.cloud";
 /// The only served version of the group that cpcap knows.
-pub const API_VERSION: &str = "core.gardener.cloud/v1beta1";
+pub(crate) const API_VERSION: &str = "core.gardener.cloud/v1beta1";
 /// Gardener's former API group.
-pub const RETIRED_GROUP: &str = "garden.sapcloud.io";
+pub(crate) const RETIRED_GROUP: &str = "garden.sapcloud.io";
 /// Kinds in the API group that cpcap skips.
-pub const OTHER_KINDS: &[&str] = &[
+pub(crate) const OTHER_KINDS: &[&str] = &[
     "BackupBucket",
     "BackupEntry",
     "ControllerDeployment",
@@ -55,7 +55,8 @@ pub enum ObjectKind {
 }
 
 impl ObjectKind {
-    pub const ALL: [Self; 3] = [Self::CloudProfile, Self::NamespacedCloudProfile, Self::Shoot];
+    pub(crate) const ALL: [Self; 3] =
+        [Self::CloudProfile, Self::NamespacedCloudProfile, Self::Shoot];
 
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -68,26 +69,26 @@ impl ObjectKind {
 
     /// Whether objects of the kind live in a namespace.
     #[must_use]
-    pub fn namespaced(self) -> bool {
+    pub(crate) fn namespaced(self) -> bool {
         self != Self::CloudProfile
     }
 
     /// The kind of that name.
     #[must_use]
-    pub fn from_name(name: &str) -> Option<Self> {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.as_str() == name)
     }
 
     /// Whether `name` is a supported kind or its List kind.
     #[must_use]
-    pub fn is_meant_by(name: &str) -> bool {
+    pub(crate) fn is_meant_by(name: &str) -> bool {
         Self::from_name(name.strip_suffix("List").unwrap_or(name)).is_some()
     }
 }
 
 /// The content of a document, or of an item of a list.
 #[derive(Clone, Debug)]
-pub enum DocumentContent<'t> {
+pub(crate) enum DocumentContent<'t> {
     /// One of the three kinds.
     Object(RecognizedObject<'t>),
     /// An object of the group that cannot be read: another version, or a kind that does not exist.
@@ -110,7 +111,7 @@ pub struct RecognizedObject<'t> {
 
 /// `garden-x/name`, or `name` without a namespace.
 #[must_use]
-pub fn qualified_name(namespace: &str, name: &str) -> String {
+pub(crate) fn qualified_name(namespace: &str, name: &str) -> String {
     if namespace.is_empty() { name.to_owned() } else { format!("{namespace}/{name}") }
 }
 
@@ -125,7 +126,7 @@ impl<'t> RecognizedObject<'t> {
 
     /// The namespace. Always empty for a CloudProfile.
     #[must_use]
-    pub fn namespace(&self) -> &'t str {
+    pub(crate) fn namespace(&self) -> &'t str {
         if self.kind.namespaced() { *self.meta.namespace } else { "" }
     }
 
@@ -187,7 +188,7 @@ pub enum ListFault {
 
 /// The group of an API version. The Kubernetes core group has none.
 #[must_use]
-pub fn group_of(version: &str) -> Option<&str> {
+pub(crate) fn group_of(version: &str) -> Option<&str> {
     match version.split_once('/') {
         Some((group, _)) => Some(group),
         None => version.contains('.').then_some(version),
@@ -196,7 +197,7 @@ pub fn group_of(version: &str) -> Option<&str> {
 
 /// Whether an API version is one of the group.
 #[must_use]
-pub fn is_of_group(version: &str) -> bool {
+pub(crate) fn is_of_group(version: &str) -> bool {
     group_of(version) == Some(GROUP)
 }
 
@@ -212,7 +213,7 @@ impl UnrecognizedObject<'_> {
 
     /// Whether it could be a supported kind, rather than another known Gardener kind.
     #[must_use]
-    pub fn may_be_ours(&self) -> bool {
+    pub(crate) fn may_be_ours(&self) -> bool {
         !is_skipped_kind(*self.kind)
     }
 }
@@ -220,7 +221,7 @@ impl UnrecognizedObject<'_> {
 impl ForeignObject<'_> {
     /// Whether it could be a supported object with a mistake in `apiVersion` or `kind`.
     #[must_use]
-    pub fn may_be_ours(&self) -> bool {
+    pub(crate) fn may_be_ours(&self) -> bool {
         self.no_text.is_some()
             || self.list.is_some()
             || self.looks_like_ours
@@ -243,7 +244,7 @@ impl ForeignObject<'_> {
 
     /// Adjusts the classification for a patch, which may omit `apiVersion` and `kind`.
     #[must_use]
-    pub fn in_patch(mut self, is_patch: bool) -> Self {
+    pub(crate) fn in_patch(mut self, is_patch: bool) -> Self {
         if is_patch {
             self.no_text = None;
             self.list = None;
@@ -254,7 +255,7 @@ impl ForeignObject<'_> {
 
     /// A document without content.
     #[must_use]
-    pub fn unread(at: Span) -> Self {
+    pub(crate) fn unread(at: Span) -> Self {
         Self {
             api_version: Spanned::default(),
             kind: None,
@@ -280,7 +281,7 @@ pub struct ObjectMeta<'t> {
 
 /// Metadata other than name and namespace, which most manifests omit.
 #[derive(Clone, Debug)]
-pub struct MoreMeta<'t> {
+pub(crate) struct MoreMeta<'t> {
     pub generate_name: Spanned<&'t str>,
     uid: Spanned<Option<&'t str>>,
     pub deletion_timestamp: Spanned<TimestampField>,
@@ -302,7 +303,7 @@ static EMPTY_METADATA: MoreMeta<'static> = MoreMeta {
 };
 
 #[derive(Clone, Debug)]
-pub struct OwnerReference<'t> {
+pub(crate) struct OwnerReference<'t> {
     pub api_version: Spanned<&'t str>,
     pub kind: Spanned<&'t str>,
     pub name: Spanned<&'t str>,
@@ -313,7 +314,7 @@ pub struct OwnerReference<'t> {
 impl<'t> ObjectMeta<'t> {
     /// Reads `metadata` of an object.
     #[must_use]
-    pub fn read(object: Cursor<'t>) -> Self {
+    pub(crate) fn read(object: Cursor<'t>) -> Self {
         let meta = object.field("metadata");
         let has_more = meta.has_others(&["name", "namespace"]);
         Self {
@@ -326,20 +327,20 @@ impl<'t> ObjectMeta<'t> {
 
     /// The remaining metadata. Absent fields may have no span.
     #[must_use]
-    pub fn more(&self) -> &MoreMeta<'t> {
+    pub(crate) fn more(&self) -> &MoreMeta<'t> {
         self.rest.as_deref().unwrap_or(&EMPTY_METADATA)
     }
 
     /// `metadata.uid`, or the span at which it is missing.
     #[must_use]
-    pub fn uid(&self) -> Spanned<Option<&'t str>> {
+    pub(crate) fn uid(&self) -> Spanned<Option<&'t str>> {
         let absent = Spanned::new(None, self.at);
         self.rest.as_deref().map_or(absent, |rest| rest.uid)
     }
 
     /// Whether the object is being deleted, in which case its references are ignored.
     #[must_use]
-    pub fn is_deleted(&self) -> bool {
+    pub(crate) fn is_deleted(&self) -> bool {
         self.more().deletion_timestamp.is_set()
     }
 }
@@ -366,7 +367,7 @@ impl<'t> MoreMeta<'t> {
 
 /// Returns the document's object, or the items of its List, in order.
 #[must_use]
-pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
+pub(crate) fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
     let mut contents = Vec::new();
     let Some(root) = tree.root() else {
         return contents;
@@ -389,7 +390,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
 
 /// The `items[N]` prefix of a path, or the root if the object is not in a List.
 #[must_use]
-pub fn list_item_path(path: &FieldPath) -> FieldPath {
+pub(crate) fn list_item_path(path: &FieldPath) -> FieldPath {
     let steps = path.steps();
     let length = match steps {
         [PathStep::Index(_), ..] => 1,
@@ -402,7 +403,7 @@ pub fn list_item_path(path: &FieldPath) -> FieldPath {
 impl DocumentContent<'_> {
     /// Whether it is an object of the group, or looks like one.
     #[must_use]
-    pub fn is_ours(&self) -> bool {
+    pub(crate) fn is_ours(&self) -> bool {
         match self {
             Self::Foreign(foreign) => foreign.looks_like_ours,
             Self::Object(_) | Self::Unknown(_) | Self::List(_) => true,
@@ -411,7 +412,7 @@ impl DocumentContent<'_> {
 
     /// Whether it could be a supported object that contains a mistake.
     #[must_use]
-    pub fn may_be_ours(&self) -> bool {
+    pub(crate) fn may_be_ours(&self) -> bool {
         match self {
             Self::Unknown(unknown) => unknown.may_be_ours(),
             Self::Foreign(foreign) => foreign.may_be_ours(),
@@ -422,14 +423,6 @@ impl DocumentContent<'_> {
 
 /// Whether a node is a map: anything else at the top of a document is not an object.
 #[must_use]
-pub fn is_map(tree: &Tree<'_>, node: NodeId) -> bool {
+pub(crate) fn is_map(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.value(node) == NodeValue::Mapping
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DocumentContent as Unit, ForeignObject as Foreign, RecognizedObject as Object,
-    UnrecognizedObject as Unknown, classify_document as units, list_item_path as listed,
-    qualified_name as qualified,
-};

@@ -37,7 +37,7 @@ const MAX_PARSED_LENGTH: usize = 32;
 /// included. An escaped character of JSON, such as a tab or a line end, is not a blank there
 /// (`docs/gardener/reading.md#string-formats`).
 #[must_use]
-pub fn trimmed(text: &str) -> &str {
+pub(crate) fn trimmed(text: &str) -> &str {
     text.trim_matches(|c: char| {
         c.is_whitespace() && !matches!(c, '\t'..='\r' | '\u{2028}' | '\u{2029}')
     })
@@ -194,13 +194,13 @@ impl Quantity {
     }
 
     /// Whether a number was written. The server reads most quantities without one (`Gi`, `m`) as 0.
-    pub fn has_digits(&self) -> bool {
+    pub(crate) fn has_digits(&self) -> bool {
         self.0.has_digits
     }
 
     /// The API server's in-memory representation, in which different spellings of a value can
     /// differ.
-    pub fn in_memory(&self) -> &str {
+    pub(crate) fn in_memory(&self) -> &str {
         &self.0.in_memory
     }
 

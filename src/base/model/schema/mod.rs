@@ -7,8 +7,8 @@ mod gardener;
 mod names;
 mod preview;
 
-pub use gardener::ROOTS;
-pub(crate) use names::list_field_shapes;
+pub(crate) use gardener::ROOTS;
+pub(crate) use names::{list_field_shapes, resembles_field};
 
 use crate::base::short_strings::strings_equal;
 
@@ -68,7 +68,7 @@ pub enum Shape {
 impl Type {
     /// The field of that name.
     #[must_use]
-    pub fn field(&self, name: &str) -> Option<&'static Field> {
+    pub(crate) fn field(&self, name: &str) -> Option<&'static Field> {
         self.fields.iter().find(|field| strings_equal(field.name, name))
     }
 
@@ -85,7 +85,7 @@ impl Type {
 
     /// The field of that name that the type has in a preview only.
     #[must_use]
-    pub fn preview_field(&self, name: &str) -> Option<&'static Field> {
+    pub(crate) fn preview_field(&self, name: &str) -> Option<&'static Field> {
         preview::FIELDS
             .iter()
             .find(|(owner, field)| std::ptr::eq(*owner, self) && field.name == name)
@@ -94,7 +94,7 @@ impl Type {
 
     /// The type of the objects at a path of fields, those in lists included.
     #[must_use]
-    pub fn at(&'static self, path: &[&str]) -> Option<&'static Type> {
+    pub(crate) fn at(&'static self, path: &[&str]) -> Option<&'static Type> {
         path.iter().try_fold(self, |owner, name| {
             let mut shape = &owner.field(name)?.shape;
             while let Shape::List(inner) = shape {

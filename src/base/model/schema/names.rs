@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use super::{Field, Shape, extensions, gardener};
+use crate::base::model::spelling::near_miss;
 
 static FIELDS: LazyLock<HashMap<&str, Vec<&Field>>> = LazyLock::new(|| {
     let extensions = extensions::ALL.iter().flat_map(|schema| schema.types);
@@ -25,4 +26,9 @@ pub(crate) fn list_field_shapes(name: &str) -> impl Iterator<Item = &'static Sha
         }
         shape
     })
+}
+
+/// Whether a key is the name of a field, or a misspelling of one.
+pub(crate) fn resembles_field(key: &str) -> bool {
+    FIELDS.contains_key(key) || near_miss(key, FIELDS.keys().copied()).is_some()
 }

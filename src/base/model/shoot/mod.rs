@@ -9,9 +9,9 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 
-pub use worker::{
-    ClusterAutoscaler, ContainerRuntime, MachineControllerManager, StringMapEntries, Taint,
-    UpdateStrategy, Volume, Worker, WorkerCri, WorkerImage, WorkerKubernetes,
+pub use worker::Worker;
+pub(crate) use worker::{
+    ClusterAutoscaler, MachineControllerManager, UpdateStrategy, Volume, WorkerCri, WorkerImage,
 };
 
 #[derive(Clone, Debug)]
@@ -98,7 +98,7 @@ pub struct ProviderConfig<'t> {
 impl<'t> ProfileReference<'t> {
     /// The profile that a Shoot refers to: `cloudProfile`, else `cloudProfileName`.
     #[must_use]
-    pub fn for_shoot(object: Cursor<'t>) -> Option<Self> {
+    pub(crate) fn for_shoot(object: Cursor<'t>) -> Option<Self> {
         let spec = object.field("spec");
         let reference = spec.field("cloudProfile").object(Self::read);
         reference.or_else(|| Self::named(spec.field("cloudProfileName").optional_string()))
@@ -162,13 +162,13 @@ impl<'t> Shoot<'t> {
 
     /// Reads only the region of a Shoot.
     #[must_use]
-    pub fn region_of(object: Cursor<'t>) -> &'t str {
+    pub(crate) fn region_of(object: Cursor<'t>) -> &'t str {
         *object.field("spec").field("region").string()
     }
 
     /// Reads only the Kubernetes and image versions of a Shoot.
     #[must_use]
-    pub fn versions_of(object: Cursor<'t>) -> Vec<&'t str> {
+    pub(crate) fn versions_of(object: Cursor<'t>) -> Vec<&'t str> {
         let spec = object.field("spec");
         let image =
             |pool: Cursor<'t>| pool.field("machine").field("image").field("version").string();
@@ -224,9 +224,3 @@ impl<'t> ProviderConfig<'t> {
         })
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    KubeletReservations as Kubelet, ShootProvider as Provider, StringMapEntries as Pairs,
-};

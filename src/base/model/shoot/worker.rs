@@ -7,7 +7,7 @@ use crate::base::model::shoot::{KubeletReservations, ProviderConfig, box_section
 use crate::base::source::Span;
 
 /// The entries of a string-to-string map.
-pub type StringMapEntries<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
+pub(crate) type StringMapEntries<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
 
 /// A worker pool. Rare sections are boxed, because a landscape has tens of thousands of pools.
 #[derive(Clone, Debug)]
@@ -133,7 +133,7 @@ pub struct MachineControllerManager {
 
 /// How nodes get a new version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum UpdateStrategy {
+pub(crate) enum UpdateStrategy {
     /// `AutoRollingUpdate`, the default: new machines replace old ones.
     AutoRolling,
     /// `AutoInPlaceUpdate`
@@ -143,10 +143,10 @@ pub enum UpdateStrategy {
 }
 
 impl UpdateStrategy {
-    pub const ALL: [Self; 3] = [Self::AutoRolling, Self::AutoInPlace, Self::ManualInPlace];
+    pub(crate) const ALL: [Self; 3] = [Self::AutoRolling, Self::AutoInPlace, Self::ManualInPlace];
 
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::AutoRolling => "AutoRollingUpdate",
             Self::AutoInPlace => "AutoInPlaceUpdate",
@@ -156,7 +156,7 @@ impl UpdateStrategy {
 
     /// The strategy that a word names.
     #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
+    pub(crate) fn parse(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|strategy| strategy.as_str() == word)
     }
 }
@@ -207,26 +207,26 @@ impl<'t> Worker<'t> {
 
     /// `updateStrategy`, where it is a known one; unset is rolling.
     #[must_use]
-    pub fn strategy(&self) -> Option<UpdateStrategy> {
+    pub(crate) fn strategy(&self) -> Option<UpdateStrategy> {
         self.update_strategy.map_or(Some(UpdateStrategy::AutoRolling), UpdateStrategy::parse)
     }
 
     /// Whether nodes are updated in place.
     #[must_use]
-    pub fn is_in_place(&self) -> bool {
+    pub(crate) fn is_in_place(&self) -> bool {
         matches!(self.strategy(), Some(UpdateStrategy::AutoInPlace | UpdateStrategy::ManualInPlace))
     }
 
     /// The pool's own Kubernetes version.
     #[must_use]
-    pub fn kubernetes_version(&self) -> Option<Spanned<&'t str>> {
+    pub(crate) fn kubernetes_version(&self) -> Option<Spanned<&'t str>> {
         let version = self.kubernetes.as_ref()?.version;
         Some(Spanned::new(version.value?, version.span))
     }
 
     /// `volume.type`
     #[must_use]
-    pub fn volume_type(&self) -> Option<Spanned<&'t str>> {
+    pub(crate) fn volume_type(&self) -> Option<Spanned<&'t str>> {
         let volume_type = self.volume.as_ref()?.volume_type;
         Some(Spanned::new(volume_type.value?, volume_type.span))
     }

@@ -18,7 +18,7 @@ pub struct Time {
 }
 
 /// Leap seconds are ignored.
-pub const SECONDS_PER_DAY: i64 = 86_400;
+pub(crate) const SECONDS_PER_DAY: i64 = 86_400;
 
 impl Time {
     /// Before every time that can be written.

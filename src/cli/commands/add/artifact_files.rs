@@ -4,8 +4,8 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use super::args::{AddArgs, AddWhat};
+use crate::base::encoding::decode_table;
 use crate::base::source::Source;
-use crate::base::yaml::decode_text;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::inputs;
 use crate::ops::add::ArtifactTable;
@@ -87,8 +87,7 @@ fn has_list_extension(path: &Path) -> bool {
 fn read_table(name: &str, path: &Path, limit: u64) -> CliResult<ArtifactTable> {
     let bytes = inputs::read_path(path, limit)
         .map_err(|error| CliError::input(format!("cannot read {name}: {error}")))?;
-    // The API server never sees this file, so it may be in a legacy encoding.
-    let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
+    let text = decode_table(&bytes).into_owned();
     if text.contains('\0') {
         return Err(CliError::input(format!(
             "cannot read {name}: it is not a text file, or is UTF-16 without a byte order mark; \

@@ -27,7 +27,6 @@ use crate::ops::add::{
 use crate::ops::editing::{EditError, EditTarget, ProfileFamilies, list_edit_targets};
 use crate::output::json;
 use crate::output::views::add::{AddReport, describe_problems};
-use crate::output::views::diff::EditEffects;
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 
@@ -149,8 +148,7 @@ fn add_to_landscape(
                 if let Some(text) = completed {
                     related.completed_text = text;
                 }
-                let changes = EditEffects::from_assessment(assessment, addition.sources);
-                let report = AddReport::new(addition, &changes).with_related(&related, assessment);
+                let report = AddReport::new(addition, &related, assessment);
                 // A report starts with the problems.
                 if args.edit.write || args.edit.diff || args.format == AddFormat::Json {
                     print_problems(addition, &related, loaded, io);

@@ -153,7 +153,7 @@ impl EffectiveSettings<'_> {
             "gardener-version",
             json!(release.to_string()),
             flag,
-            file.and_then(|file| file.gardener_minor.map(|minor| minor.span)),
+            file.and_then(|file| file.gardener_release.map(|release| release.span)),
         );
         self.map.insert("feature-gates".to_owned(), json!({}));
         for gate in GATES.iter().filter(|gate| gate.exists_in(release)) {

@@ -77,8 +77,8 @@ fn report_assessment(
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let diff = &assessment.comparison.diff;
-    if !diff.has_objects && diff.unreadable.is_empty() && sources.gaps.is_empty() {
+    let comparison = assessment.comparison;
+    if !comparison.has_objects && comparison.unreadable.is_empty() && sources.gaps.is_empty() {
         return Err(CliError::input(
             "found no CloudProfile, NamespacedCloudProfile or Shoot in either revision",
         ));
@@ -109,7 +109,7 @@ fn print_assessment(
         DiffFormat::Html => {
             let calendar =
                 |profile| maintain::build_calendar(profile, now, (Time::MIN, Time::MAX), sources);
-            let objects = &assessment.comparison.diff.objects;
+            let objects = &assessment.comparison.objects;
             let calendars = objects.iter().filter_map(|object| {
                 // Inherited changes are already in the parent's calendar.
                 if object.state == ChangeState::Same {

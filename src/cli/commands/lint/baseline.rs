@@ -9,13 +9,13 @@ use crate::base::config::baseline::BaselineFile;
 use crate::host::{CliError, CliResult, Exit, Io, disk};
 use crate::input::baseline;
 use crate::input::runner::LoadedInputs;
-use crate::linter::lint::{Implications, LintOutcome};
+use crate::linter::lint::LintOutcome;
 
 /// Records the findings in the baseline, unless some input was unreadable.
 pub(super) fn write_baseline(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
-    (outcome, implications): (&LintOutcome, &Implications),
+    outcome: &LintOutcome,
     io: &mut Io<'_>,
 ) -> CliResult {
     let loaded = &landscapes[0];
@@ -39,7 +39,7 @@ pub(super) fn write_baseline(
         &loaded.sources,
         &io.cwd,
     );
-    let coverage = BaselineCoverage::new(args, landscapes, implications, &path, &io.cwd);
+    let coverage = BaselineCoverage::new(args, landscapes, &outcome.implications, &path, &io.cwd);
     previous.accepted.retain(|entry, _| !coverage.covers(entry));
     let (written, kept) = BaselineFile::extend(&previous, &outcome.findings);
     let name = path.display().to_string();

@@ -26,7 +26,7 @@ use crate::input::landscapes::SourceError;
 use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::input::saved_reports::is_saved_report;
 use crate::input::{input_errors, settings};
-use crate::linter::lint::{Implications, LintOutcome, SearchBudget, move_to_origins};
+use crate::linter::lint::{LintOutcome, SearchBudget, move_to_origins};
 use crate::ops::lint::fix::FixJob;
 use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
@@ -85,14 +85,7 @@ fn report_render_failure(
     let mut destinations = destinations.to_vec();
     destinations.retain(|destination| !destination.file.as_ref().is_some_and(may_be_input));
     let stream = if args.diff { FindingsStream::Error } else { FindingsStream::Output };
-    write_findings(
-        args,
-        Severity::Error,
-        &destinations,
-        (&outcome, &Implications::default(), &causes.sources),
-        stream,
-        io,
-    )?;
+    write_findings(args, Severity::Error, &destinations, (&outcome, &causes.sources), stream, io)?;
     io.stdout.flush()
 }
 
@@ -112,15 +105,14 @@ fn lint_and_report(
     loaded.selection.warn_about_shared_file(io);
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    let LintResult { mut outcome, mut implications, to_fix, budget } =
-        lint_landscapes(args, landscapes, io)?;
+    let LintResult { mut outcome, to_fix, budget } = lint_landscapes(args, landscapes, io)?;
     loaded.require_fitting_catalogs()?;
     let is_void = has_validated_nothing(args, landscapes, &outcome);
     if args.write_baseline && is_void {
         return Err(CliError::input(suggest_input(landscapes)));
     }
     if args.write_baseline {
-        return baseline::write_baseline(args, landscapes, (&outcome, &implications), io);
+        return baseline::write_baseline(args, landscapes, &outcome, io);
     }
     input_errors::print_unreadable_users(&outcome.unread_users, sources, io);
     let is_ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
@@ -129,24 +121,17 @@ fn lint_and_report(
             args,
             destinations,
             landscapes,
-            LintResult { outcome, implications, to_fix, budget },
+            LintResult { outcome, to_fix, budget },
             last_line,
             io,
         )?
     } else {
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
         let mut sources = sources.clone();
-        move_to_origins(&mut outcome, &mut implications, &mut sources);
+        move_to_origins(&mut outcome, &mut sources);
         sources.deployment_mut().landscapes = names.map(str::to_owned).collect();
         let stream = FindingsStream::Output;
-        if write_findings(
-            args,
-            deny,
-            destinations,
-            (&outcome, &implications, &sources),
-            stream,
-            io,
-        )? {
+        if write_findings(args, deny, destinations, (&outcome, &sources), stream, io)? {
             exit_code(&outcome, deny)
         } else {
             Exit::Failure
@@ -173,9 +158,9 @@ fn has_validated_nothing(
 ) -> bool {
     // These options also validate the stored objects.
     let checks_upgrade = args.target_gardener.is_some() || args.target_kubernetes.is_some();
-    !outcome.summary.has_objects()
-        && !args.input.skip_unrelated
-        && !(checks_upgrade && landscapes.iter().any(LoadedInputs::has_stored_objects))
+    let validates_stored =
+        checks_upgrade && landscapes.iter().any(LoadedInputs::has_stored_objects);
+    !(outcome.summary.has_objects() || args.input.skip_unrelated || validates_stored)
 }
 
 /// Says how to give a run something to validate.
@@ -203,7 +188,7 @@ fn apply_fixes(
     last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let LintResult { outcome, mut implications, to_fix, budget } = result;
+    let LintResult { outcome, to_fix, budget } = result;
     let loaded = &landscapes[0];
     let sources = &loaded.sources;
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
@@ -255,11 +240,12 @@ fn apply_fixes(
     if !names.is_empty() && !args.display.quiet {
         *last_line = Some(EditOutcome::Written(names).describe());
     }
-    move_to_origins(&mut fixed.outcome, &mut implications, &mut fixed.sources);
+    fixed.outcome.implications = outcome.implications;
+    move_to_origins(&mut fixed.outcome, &mut fixed.sources);
     // When fixing stdin, stdout carries the fixed manifest.
     let stream =
         if loaded.stdin.is_some() { FindingsStream::Error } else { FindingsStream::Output };
-    let result = (&fixed.outcome, &implications, &fixed.sources);
+    let result = (&fixed.outcome, &fixed.sources);
     let printed = write_findings(args, deny, destinations, result, stream, io)?;
     Ok(if written && printed { exit_code(&fixed.outcome, deny) } else { Exit::Failure })
 }
@@ -275,7 +261,6 @@ fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
 /// The findings of all landscapes.
 struct LintResult {
     outcome: LintOutcome,
-    implications: Implications,
     /// The findings of each landscape, if they are to be fixed.
     to_fix: Vec<LintOutcome>,
     /// What is left for the fixes.
@@ -309,19 +294,17 @@ fn lint_landscapes(
             coverage: loaded.coverage_recorder(),
             budget: &budget,
         };
-        let (outcome, implications) = lint_landscape(&job);
+        let outcome = lint_landscape(&job);
         if args.fix || args.diff {
             to_fix.push(outcome.clone());
         }
-        CliResult::Ok((outcome, implications))
+        CliResult::Ok(outcome)
     });
-    let (mut outcome, mut implications) = outcomes.next().transpose()?.unwrap_or_default();
+    let mut outcome = outcomes.next().transpose()?.unwrap_or_default();
     for other in outcomes {
-        let (other_outcome, other_implications) = other?;
-        outcome.merge(other_outcome);
-        implications.merge(other_implications);
+        outcome.merge(other?);
     }
-    Ok(LintResult { outcome, implications, to_fix, budget })
+    Ok(LintResult { outcome, to_fix, budget })
 }
 
 /// The stream for the format that is not written to a file.
@@ -414,7 +397,7 @@ fn write_findings(
     args: &LintArgs,
     deny: Severity,
     destinations: &[Destination],
-    (outcome, implications, sources): (&LintOutcome, &Implications, &Sources),
+    (outcome, sources): (&LintOutcome, &Sources),
     stream: FindingsStream,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
@@ -440,7 +423,7 @@ fn write_findings(
         io.complain(&warning);
     }
     let write = |format, options, out: &mut dyn Write| {
-        findings::write_with_implications(format, outcome, implications, sources, options, out)
+        findings::write(format, outcome, sources, options, out)
     };
     // Write the files first, so that they exist even if stdout cannot be written.
     let mut written = true;

@@ -93,7 +93,7 @@ pub(in crate::cli) struct MaintainArgs {
     /// Explain why other versions were not selected.
     ///
     /// Also shows long lists in full. JSON always includes the explanations.
-    #[arg(long, alias = "expand", help_heading = "Output")]
+    #[arg(long, help_heading = "Output")]
     pub explain: bool,
     #[command(flatten)]
     pub display: DisplayArgs,

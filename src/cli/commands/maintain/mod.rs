@@ -16,7 +16,7 @@ use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest};
 use crate::linter::lint::ValidatedProfiles;
-use crate::ops::maintain::{self, FleetForecast, ForecastOptions, ShootForecast};
+use crate::ops::maintain::{self, ForecastOptions, MaintenanceForecast, ShootForecast};
 
 use args::{MaintainArgs, MaintainFormat};
 use mode::MaintainMode;
@@ -137,7 +137,7 @@ impl MaintainCommand<'_, '_> {
         self.report_profiles(&forecast, io)
     }
 
-    fn report_shoots(&self, forecast: &FleetForecast<'_>, io: &mut Io<'_>) -> CliResult {
+    fn report_shoots(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
         let unknown = &forecast.unknown;
         if forecast.shoots.is_empty() && forecast.unanswered.is_empty() && unknown.is_empty() {
             return Err(CliError::input(
@@ -161,7 +161,7 @@ impl MaintainCommand<'_, '_> {
         Ok(shoots::exit_code(unknown.is_empty(), fails))
     }
 
-    fn report_profiles(&self, forecast: &FleetForecast<'_>, io: &mut Io<'_>) -> CliResult {
+    fn report_profiles(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
         let unknown = &forecast.unknown;
         if forecast.profiles.is_empty() && forecast.unanswered.is_empty() && unknown.is_empty() {
             return Err(CliError::input(

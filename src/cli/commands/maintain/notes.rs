@@ -10,7 +10,7 @@ use crate::analysis::namesakes::{advise_key, find_unknown_key, find_unmatched_sh
 use crate::analysis::uses::has_pending_entries;
 use crate::host::Io;
 use crate::input::runner::LoadedInputs;
-use crate::ops::maintain::FleetForecast;
+use crate::ops::maintain::MaintenanceForecast;
 use crate::ops::maintain::SimulatedShoot;
 
 pub(super) fn warn_about_context_shoots(
@@ -64,7 +64,7 @@ pub(super) fn warn_about_pending_manifests(landscape: &Landscape<'_>, io: &mut I
 }
 
 /// `kubectl apply` keeps a defaulted `kubernetesVersion: true` that no manifest ever mentioned.
-pub(super) fn warn_about_retained_auto_update(forecast: &FleetForecast<'_>, io: &mut Io<'_>) {
+pub(super) fn warn_about_retained_auto_update(forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) {
     let uncertain = forecast.shoots.iter().filter(|SimulatedShoot { item, .. }| {
         item.shoot().is_some_and(|shoot| {
             shoot.auto_update.as_ref().is_some_and(|settings| settings.kubernetes_version.is_none())

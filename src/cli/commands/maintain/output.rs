@@ -12,14 +12,14 @@ use crate::analysis::uses::collect_in_full;
 use crate::cli::commands::retire::args::GroupBy;
 use crate::host::Io;
 use crate::input::flags::DisplayArgs;
-use crate::ops::maintain::{FleetForecast, build_calendars};
+use crate::ops::maintain::{MaintenanceForecast, build_calendars};
 use crate::output::pages::{self, MaintainPageOptions};
 use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
 use crate::output::views::unknown::append_unknown;
 
 impl MaintainCommand<'_, '_> {
     /// Renders the HTML report, with a calendar for each profile.
-    fn render_page(&self, forecast: &FleetForecast<'_>) -> String {
+    fn render_page(&self, forecast: &MaintenanceForecast<'_>) -> String {
         let mut uses = collect_in_full(
             self.snapshot.input,
             self.snapshot.context,
@@ -57,21 +57,25 @@ impl MaintainCommand<'_, '_> {
         )
     }
 
-    fn summary<'a>(&self, forecast: &'a FleetForecast<'_>) -> MaintenanceSummary<'a> {
+    fn summary<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
         let mut summary = MaintenanceSummary::new(forecast);
         summary.projects = self.args.group_by.map(|GroupBy::Project| self.projects(forecast));
         summary
     }
 
-    fn projects<'a>(&self, forecast: &'a FleetForecast<'_>) -> ProjectUpdates<'a> {
+    fn projects<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> ProjectUpdates<'a> {
         let files =
             [self.snapshot.input, self.snapshot.context].into_iter().flat_map(Landscape::files);
         ProjectUpdates::new(forecast, &Projects::new(files.copied()))
     }
 
-    pub(super) fn print(&self, forecast: &FleetForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
+    pub(super) fn print(
+        &self,
+        forecast: &MaintenanceForecast<'_>,
+        io: &mut Io<'_>,
+    ) -> io::Result<()> {
         let args = self.args;
-        let FleetForecast { report, shoots, unknown, .. } = forecast;
+        let MaintenanceForecast { report, shoots, unknown, .. } = forecast;
         let summary = || self.summary(forecast);
         let with_unknown = |document| {
             let mut document = append_unknown(document, unknown);

@@ -15,12 +15,7 @@ pub(super) struct OutputOptions {
 
 impl OutputOptions {
     pub(super) fn to_view_options(self, io: &Io<'_>) -> MatchDisplayOptions {
-        MatchDisplayOptions {
-            color: io.color(io.stdout_terminal, self.display.color),
-            width: io.columns(),
-            expand: self.expand,
-            explain: self.explain,
-        }
+        MatchDisplayOptions { width: io.columns(), expand: self.expand, explain: self.explain }
     }
 
     /// Whether a child may be shown by how it differs from its parent.

@@ -12,8 +12,8 @@ use crate::edit::KeptComments;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::ops::migrate::{
-    MigrationInputs, MigrationOptions, MigrationPlan, MigrationRequest, MigrationStep,
-    SuggestionSelection, list_unsupported_profiles, plan_with_details, review_progress,
+    MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
+    list_unsupported_profiles, plan_migration, review_progress,
 };
 use crate::output::views::migrate as view;
 
@@ -59,7 +59,7 @@ fn migrate_landscape(
     // An unreadable NamespacedCloudProfile may need further capability values.
     let is_incomplete = check_before_editing(AnalysisCommand::Migrate, loaded, io);
     let migration_inputs = MigrationInputs { sources, inputs, context };
-    let request = MigrationRequest {
+    let mut request = MigrationRequest {
         axes: &args.capability,
         given: &args.set,
         suggested: match &args.suggested {
@@ -70,19 +70,16 @@ fn migrate_landscape(
         drop_legacy: args.drop_legacy,
         stage: args.stage.map(MigrationStep::from),
         force: args.force,
-    };
-    let mut options = MigrationOptions {
-        request,
         skipped: &[],
         profile: args.profile_name.as_deref(),
         images: &args.set_image,
         has_catalog_option: !args.machine_catalog.is_empty(),
         omits_harmless: !args.expand && args.format != MigrateFormat::Json,
     };
-    let mut detailed =
-        plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;
+    let mut plan =
+        plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
     let mut skipped = Vec::new();
-    if !detailed.plan.refused.is_empty() && args.profile_name.is_none() {
+    if !plan.refused.is_empty() && args.profile_name.is_none() {
         for profile in list_unsupported_profiles(migration_inputs, &settings.provider_rules) {
             let landscape = loaded.landscape().map(|name| format!("[{name}] ")).unwrap_or_default();
             io.complain(&format!("{landscape}skipped {}: {}", profile.title, profile.reason));
@@ -90,14 +87,12 @@ fn migrate_landscape(
         }
     }
     if !skipped.is_empty() {
-        options.skipped = &skipped;
-        detailed =
-            plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;
+        request.skipped = &skipped;
+        plan = plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
     }
     let coverage = loaded.coverage_recorder();
-    let progress =
-        review_progress(&mut detailed.plan, migration_inputs, options, settings, coverage);
-    let plan = &detailed.plan;
+    let progress = review_progress(&mut plan, migration_inputs, request, settings, coverage);
+    let plan = &plan;
     loaded.require_fitting_catalogs()?;
     let name = |input: usize| inputs.get(input).map_or("", |input| sources.get(input.file).name());
     let is_complete = !is_incomplete && loaded.failures.is_empty();
@@ -109,7 +104,7 @@ fn migrate_landscape(
             expand: args.expand,
             is_forced: args.force && args.edit.write && !plan.profiles.is_empty(),
         };
-        edits.migration = Some(view::MigrationReport::new(&detailed, &progress, name, options));
+        edits.migration = Some(view::MigrationReport::new(plan, &progress, name, options));
     } else if !failed {
         io.complain(if loaded.has_stored_profile() {
             "no profile to migrate; a stored profile cannot be edited, so pass its manifest"

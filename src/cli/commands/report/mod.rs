@@ -75,7 +75,7 @@ fn write_report(
     let options =
         ProfilePageOptions { kind: TableKind::Versions, filters: &filters, now, quiet: args.quiet };
     let mut uses = snapshot.uses(now);
-    uses.mark_maintenance_targets(&snapshot, now);
+    uses.mark_maintenance_targets(snapshot, now);
     let profiles = snapshot
         .input
         .items

@@ -53,13 +53,13 @@ pub(in crate::cli) struct ResolveArgs {
     /// Print the defaulted manifests to stdout.
     ///
     /// Comments are preserved. No file is modified.
-    #[arg(long = "print", alias = "write", conflicts_with = "format", help_heading = "Output")]
-    pub write: bool,
+    #[arg(long, conflicts_with = "format", help_heading = "Output")]
+    pub print: bool,
     /// Explain how each pool's flavor and provider image are selected.
     ///
     /// Shows the capability comparison and the tie-break, as `cpcap match` does. Supports the table
     /// and Markdown formats.
-    #[arg(long, conflicts_with = "write", help_heading = "Output")]
+    #[arg(long, conflicts_with = "print", help_heading = "Output")]
     pub explain: bool,
     #[command(flatten)]
     pub display: DisplayArgs,

@@ -36,9 +36,9 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         profiles_are_context: true,
         per_landscape: args.format == Default::default(),
         // A stored Shoot has no manifest to print.
-        subject: if args.write { CommandSubject::Manifests } else { CommandSubject::Shoots },
+        subject: if args.print { CommandSubject::Manifests } else { CommandSubject::Shoots },
         reports_coverage: !args.display.quiet,
-        consults_catalogs: !args.write,
+        consults_catalogs: !args.print,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Resolve, args.preview.enabled());
@@ -62,7 +62,7 @@ fn resolve_landscape(
     let validated = problems.validate(snapshot, snapshot.list_shoot_profiles(), &settings);
     let flavors = Pool::default();
     let resolved = resolve_fleet(snapshot, &validated, &settings, &flavors);
-    if args.write || args.format == ResolveFormat::Csv {
+    if args.print || args.format == ResolveFormat::Csv {
         problems.warn_about_unknown(&resolved.unknown);
     }
     let incomplete = resolved.shoots.iter().filter_map(|shoot| shoot.unread.as_ref());
@@ -81,7 +81,7 @@ fn report_results(
     let unknown = &resolved.unknown;
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() && unknown.is_empty() {
         let exports = &snapshot.sources.deployment().exports;
-        if args.write && exports.iter().any(|export| export.shoots > 0) {
+        if args.print && exports.iter().any(|export| export.shoots > 0) {
             return Err(CliError::input(
                 "the input has no Shoot manifest, and --print does not print live Shoots",
             ));
@@ -90,10 +90,10 @@ fn report_results(
     }
     // Only fully defaulted Shoots are printed as manifests.
     let selected: Vec<&ResolvedShoot<'_>> =
-        resolved.shoots.iter().filter(|shoot| !args.write || shoot.unread.is_none()).collect();
+        resolved.shoots.iter().filter(|shoot| !args.print || shoot.unread.is_none()).collect();
     let mut is_complete = unknown.is_empty();
     let mut manifests = Vec::new();
-    if args.write {
+    if args.print {
         for shoot in &selected {
             match shoot.written() {
                 Ok(text) => manifests.push(text),
@@ -108,7 +108,7 @@ fn report_results(
     if selected.is_empty() && unknown.is_empty() {
         return Ok(Exit::Failure);
     }
-    if args.write {
+    if args.print {
         io.stdout.write_all(manifests.join("---\n").as_bytes())?;
         for rejection in selected.iter().flat_map(|shoot| &shoot.refusals) {
             io.complain(&format!(

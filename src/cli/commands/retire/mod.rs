@@ -23,10 +23,8 @@ use crate::input::values::{self, TimeArg};
 use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::ops::retire::AffectedShoots;
 use crate::ops::retire::{
-    DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,
-    plan_retirement,
+    DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, plan_retirement,
 };
-use crate::output::views::diff::EditEffects;
 use crate::output::views::retire::{
     Notifications, PlanGroups, RetireReport, describe_unbootable_targets,
 };
@@ -163,7 +161,7 @@ impl RetireRun<'_, '_> {
         let needs_notice = |request: &RetireRequest<'_>| {
             let options = (true, None);
             let settings = &loaded.settings;
-            plan_retirement(original, *request, options, settings, |plan, _, _, _| {
+            plan_retirement(original, *request, options, settings, |plan, _, _| {
                 plan.is_before_expiration()
             })
             .unwrap_or(false)
@@ -178,8 +176,8 @@ impl RetireRun<'_, '_> {
                 request,
                 (allow_removal, Some(landscape_policy(loaded))),
                 &loaded.settings,
-                |plan, shoots, details, assessment| {
-                    self.add_plan(&plan, shoots, details, assessment, io)?;
+                |plan, shoots, assessment| {
+                    self.add_plan(&plan, shoots, assessment, io)?;
                     CliResult::Ok(plan.new_errors().is_empty())
                 },
             )
@@ -196,16 +194,15 @@ impl RetireRun<'_, '_> {
         &mut self,
         plan: &Retirement<'_>,
         shoots: &AffectedShoots<'_, '_>,
-        details: &RetirementDetails,
         assessment: Option<&Assessment<'_>>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let args = self.args;
         let edits = &mut *self.edits;
-        for sentence in describe_unknown(&details.unknown) {
+        for sentence in describe_unknown(&plan.unknown) {
             io.complain(&sentence);
         }
-        if !details.unknown.is_empty() && !args.force {
+        if !plan.unknown.is_empty() && !args.force {
             io.complain(
                 "help: correct the errors that `cpcap lint` reports, or use --write --force",
             );
@@ -213,14 +210,12 @@ impl RetireRun<'_, '_> {
             self.is_complete = false;
             return Ok(());
         }
-        let changes =
-            assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
         let forecast = shoots.forecast(plan, self.loaded.settings.now);
         for warning in describe_unbootable_targets(&forecast, assessment) {
             io.complain(&warning);
         }
-        let report = RetireReport::from_forecast(plan, details, forecast, changes.as_ref());
-        self.notifications.add(plan, &report, &details.projects);
+        let report = RetireReport::new(plan, forecast, assessment);
+        self.notifications.add(plan, &report, &plan.projects);
         match args.format {
             RetireFormat::Json => edits.reports.push(json::to_pretty_string(&report)?),
             // The table has no place for what could not be determined.

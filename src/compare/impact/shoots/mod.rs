@@ -19,7 +19,7 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{Place, Span};
 use crate::compare::impact::users::AffectedPool;
 use crate::compare::impact::{
-    ArtifactReplacement, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactDetail,
+    ArtifactReplacement, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactDetail,
     ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision, RejectionScope,
 };
 use crate::gardener::maintenance::Cluster;
@@ -29,7 +29,7 @@ use crate::gardener::shoot::{
 
 /// One revision of a Shoot.
 #[derive(Clone, Copy, Debug)]
-pub struct ShootRevision<'s, 'a> {
+pub(crate) struct ShootRevision<'s, 'a> {
     pub item: &'a DecodedObject<'a>,
     /// Its profile in that revision, if known.
     pub profile: Option<&'s ProfileRevision<'a>>,
@@ -54,7 +54,7 @@ pub(crate) fn shoot_changes<'a>(
     old: ShootRevision<'_, 'a>,
     new: ShootRevision<'_, 'a>,
     forecasters: Option<Revisions<&Forecaster<'_, 'a>>>,
-) -> Vec<Change<'a>> {
+) -> Vec<Impact<'a>> {
     let (Some(previous), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
         return Vec::new();
     };
@@ -155,7 +155,7 @@ struct ShootComparison<'s, 'a> {
     user: AffectedPool<'a>,
     switches_profile: bool,
     windows: Option<ShootWindows<'s, 'a>>,
-    changes: Vec<Change<'a>>,
+    changes: Vec<Impact<'a>>,
 }
 
 impl<'a> ShootComparison<'_, 'a> {
@@ -165,8 +165,8 @@ impl<'a> ShootComparison<'_, 'a> {
         causes: Vec<ImpactCause>,
         values: Revisions<Option<ChangeValue>>,
         places: Revisions<Option<Place>>,
-    ) -> &mut Change<'a> {
-        let mut change = Change::new(detail, causes);
+    ) -> &mut Impact<'a> {
+        let mut change = Impact::new(detail, causes);
         change.before = values.old;
         change.after = values.new;
         change.old = places.old;

@@ -18,8 +18,8 @@ use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT, SECRE
 use crate::analysis::neighbors::references::{
     is_registration, list_registered_types, list_required_types,
 };
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::compare::plan::pairing::PairedRevisions;
 
 pub(super) const NAMESPACE: &str = "Namespace";
@@ -28,7 +28,7 @@ pub(super) const NAMESPACE: &str = "Namespace";
 pub(super) struct Dependencies<'d, 'a> {
     pub rejected: &'d ObjectEdit<'a>,
     /// The errors that the simulation predicts for the object alone, but not for the whole change.
-    pub resolved: Vec<&'d Reported>,
+    pub resolved: Vec<&'d Finding>,
     pub edits: &'d [ObjectEdit<'a>],
     pub paired: &'d PairedRevisions<'a>,
     pub quotas: &'d Quotas<'d, 'a>,
@@ -144,7 +144,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
             return reason.field().is_none() && reason.names_kind(profile.object.kind);
         }
         let needs_volume_type =
-            |error: &&Reported| error.field.to_string().ends_with(".volume.type");
+            |error: &&Finding| error.field.to_string().ends_with(".volume.type");
         if reason.names_kind("VolumeType") && self.resolved.iter().any(needs_volume_type) {
             return true;
         }

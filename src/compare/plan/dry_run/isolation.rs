@@ -7,8 +7,8 @@ use super::edits::SimulatedObject;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::{ObjectChange, Store, is_rejection, simulate_changes};
 use crate::base::config::Settings;
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::compare::plan::pairing::PairedRevisions;
 
 /// Simulates the changes to one kind, while the other kinds stay as they are stored.
@@ -18,7 +18,7 @@ pub(in crate::compare::plan) struct IsolatedSimulation<'d, 'a> {
     exports: &'a [DecodedObject<'a>],
     settings: &'a Settings,
     /// By kind, and then by the position of the pair.
-    rejections: [OnceCell<HashMap<usize, Vec<Reported>>>; 3],
+    rejections: [OnceCell<HashMap<usize, Vec<Finding>>>; 3],
 }
 
 impl<'d, 'a> IsolatedSimulation<'d, 'a> {
@@ -32,13 +32,13 @@ impl<'d, 'a> IsolatedSimulation<'d, 'a> {
         Self { paired, changes, exports, settings, rejections: Default::default() }
     }
 
-    pub(super) fn list_rejections(&self, object: SimulatedObject<'_>) -> &[Reported] {
+    pub(super) fn list_rejections(&self, object: SimulatedObject<'_>) -> &[Finding] {
         let kind = object.item.object.kind;
         let rejections = self.rejections[kind as usize].get_or_init(|| self.simulate(kind));
         rejections.get(&object.id).map_or(&[], Vec::as_slice)
     }
 
-    fn simulate(&self, kind: ObjectKind) -> HashMap<usize, Vec<Reported>> {
+    fn simulate(&self, kind: ObjectKind) -> HashMap<usize, Vec<Finding>> {
         let keep_kind = |change: &ObjectChange<'a>| match change.new.or(change.old) {
             Some(item) if item.object.kind == kind => *change,
             _ => ObjectChange { new: change.old, is_changed: false, ..*change },
@@ -48,7 +48,7 @@ impl<'d, 'a> IsolatedSimulation<'d, 'a> {
             .with_projects(&[self.paired.old.objects, self.paired.old.context]);
         let mut rejections = HashMap::new();
         for mut result in simulate_changes(store, &changes, self.exports, false).objects {
-            result.findings.retain(|finding| is_rejection(finding));
+            result.findings.retain(is_rejection);
             rejections.insert(result.request.id, result.findings);
         }
         rejections

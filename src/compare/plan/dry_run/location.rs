@@ -1,9 +1,9 @@
 //! Finds the line of a manifest that a message of the API server is about.
 
 use crate::analysis::neighbors::object::InputObject;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 
@@ -19,7 +19,7 @@ pub(super) fn find_field_path(message: &str) -> Option<&str> {
 }
 
 /// Whether an error of the simulation is about a field that the server names.
-pub(super) fn is_about_field(error: &Reported, object: InputObject<'_>, path: &str) -> bool {
+pub(super) fn is_about_field(error: &Finding, object: InputObject<'_>, path: &str) -> bool {
     let named = resolve_path(object.cursor(), path);
     error.field.below(&object.prefix()).is_some_and(|field| FieldPath::of(field) == path)
         || named.is_set()

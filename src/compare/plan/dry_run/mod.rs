@@ -24,11 +24,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value as Json;
 
+use super::ChangedObject;
 use super::pairing::PairedRevisions;
-use super::{ChangedObject, ObjectDetails};
-use crate::base::finding::{Origin, Subject};
+use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::compare::plan::results::diagnostics::Diagnostic;
 
@@ -91,13 +90,13 @@ pub(crate) struct DryRunResult {
     pub place: Place,
     pub outcome: DryRunOutcome,
     /// The rejections that the simulation predicted in vain.
-    pub overruled: Vec<Reported>,
+    pub overruled: Vec<Finding>,
     /// Whether the Shoot's risks were dropped, because they follow from an overruled error.
     pub lacks_forecast: bool,
     /// What the API server warned about when it accepted the object.
     pub warnings: Vec<String>,
     /// Why there is no answer, if the outcome is [`DryRunOutcome::Failed`].
-    pub failure: Option<Reported>,
+    pub failure: Option<Finding>,
 }
 
 /// The dry run of one landscape.
@@ -115,35 +114,31 @@ impl<'s> ServerDryRun<'s> {
         self.results.take()
     }
 
-    pub(super) fn list_failures(&self) -> Vec<Reported> {
+    pub(super) fn list_failures(&self) -> Vec<Finding> {
         self.results.borrow().iter().filter_map(|result| result.failure.clone()).collect()
     }
 
     /// Drops what is forecast for the Shoots that fit their profile only according to the server.
-    pub(super) fn drop_refuted_risks(
-        &self,
-        objects: &[ChangedObject<'_>],
-        details: &mut [ObjectDetails<'_>],
-    ) {
+    pub(super) fn drop_refuted_risks(&self, objects: &mut [ChangedObject<'_>]) {
         let needs_profile =
-            |error: &Reported| matches!(error.origin, Origin::Admission | Origin::Provider);
+            |error: &Finding| matches!(error.origin, Origin::Admission | Origin::Provider);
         for result in self.results.borrow_mut().iter_mut() {
             if !result.overruled.iter().any(needs_profile) {
                 continue;
             }
             let position = objects.iter().position(|object| {
                 object.item.object.kind == ObjectKind::Shoot
-                    && Arc::ptr_eq(object.item.subject(), &result.subject)
+                    && object.item.subject_id() == result.subject.id
             });
-            let Some(details) = position.map(|position| &mut details[position]) else {
+            let Some(object) = position.map(|position| &mut objects[position]) else {
                 continue;
             };
-            result.lacks_forecast = !details.risks.is_empty();
+            result.lacks_forecast = !object.risks.is_empty();
             if result.lacks_forecast {
-                details.risks.clear();
-                details.updates.clear();
+                object.risks.clear();
+                object.updates.clear();
             }
-            details.changes.retain(|change| change.rejection_scope().is_none());
+            object.impacts.retain(|change| change.rejection_scope().is_none());
         }
     }
 
@@ -152,8 +147,8 @@ impl<'s> ServerDryRun<'s> {
         &self,
         paired: &PairedRevisions<'a>,
         isolated: &IsolatedSimulation<'_, 'a>,
-        by_neighbors: &[Reported],
-        findings: &mut Vec<Reported>,
+        by_neighbors: &[Finding],
+        findings: &mut Vec<Finding>,
         notes: &mut Vec<Diagnostic>,
     ) {
         let edits = list_edits(paired);

@@ -14,7 +14,6 @@ use crate::apply::is_rejection;
 use crate::base::coverage::{CoverageGap, NO_DRY_RUN};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::source::{Place, Span};
 use crate::compare::plan::pairing::PairedRevisions;
 use crate::compare::plan::results::diagnostics::Diagnostic;
@@ -26,15 +25,15 @@ const MAX_REASONS: usize = 10;
 
 /// Whether a successful dry run refutes a finding. The server gets no YAML, and a patch merges list
 /// entries of the same name before they are validated.
-pub(crate) fn is_refutable(finding: &Reported) -> bool {
+pub(crate) fn is_refutable(finding: &Finding) -> bool {
     is_server_error(finding) && finding.error_type != Some(ErrorType::Duplicate)
 }
 
-fn is_server_error(finding: &Reported) -> bool {
+fn is_server_error(finding: &Finding) -> bool {
     is_rejection(finding) && !finding.rule.starts_with("yaml/")
 }
 
-fn is_same_error(first: &Reported, second: &Reported) -> bool {
+fn is_same_error(first: &Finding, second: &Finding) -> bool {
     first.rule == second.rule && first.place == second.place
 }
 
@@ -45,13 +44,13 @@ pub(super) struct ReviewContext<'r, 'a> {
     pub isolated: &'r IsolatedSimulation<'r, 'a>,
     pub quotas: Quotas<'r, 'a>,
     /// The predicted rejections that depend on other objects than profiles.
-    pub by_neighbors: &'r [Reported],
+    pub by_neighbors: &'r [Finding],
 }
 
 pub(super) struct ObjectReview<'r, 'a> {
     context: &'r ReviewContext<'r, 'a>,
     edit: &'r ObjectEdit<'a>,
-    findings: &'r mut Vec<Reported>,
+    findings: &'r mut Vec<Finding>,
     notes: &'r mut Vec<Diagnostic>,
     result: DryRunResult,
 }
@@ -60,7 +59,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     pub(super) fn new(
         context: &'r ReviewContext<'r, 'a>,
         edit: &'r ObjectEdit<'a>,
-        findings: &'r mut Vec<Reported>,
+        findings: &'r mut Vec<Finding>,
         notes: &'r mut Vec<Diagnostic>,
     ) -> Self {
         let result = DryRunResult {
@@ -121,17 +120,17 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         self.fail(message)
     }
 
-    fn is_predicted(&self, finding: &Reported) -> bool {
-        Arc::ptr_eq(&finding.subject, &self.edit.subject)
+    fn is_predicted(&self, finding: &Finding) -> bool {
+        finding.subject_id() == self.edit.subject.id
             && is_server_error(finding)
             && finding.rule != REJECTED
     }
 
-    fn list_predicted(&self) -> Vec<&Reported> {
+    fn list_predicted(&self) -> Vec<&Finding> {
         self.findings.iter().filter(|error| self.is_predicted(error)).collect()
     }
 
-    fn list_predicted_alone(&self) -> &'r [Reported] {
+    fn list_predicted_alone(&self) -> &'r [Finding] {
         self.edit.simulated.map_or(&[], |object| self.context.isolated.list_rejections(object))
     }
 
@@ -161,7 +160,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         DryRunOutcome::Accepted
     }
 
-    fn is_refuted(&self, finding: &Reported) -> bool {
+    fn is_refuted(&self, finding: &Finding) -> bool {
         self.is_predicted(finding)
             && is_refutable(finding)
             && (self.list_predicted_alone().iter().any(|error| is_same_error(error, finding))
@@ -169,7 +168,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     }
 
     /// Whether a rejection by a neighbor involves no other changed object.
-    fn is_about_stored(&self, finding: &Reported) -> bool {
+    fn is_about_stored(&self, finding: &Finding) -> bool {
         let object = self.edit.object;
         let object_span = object.cursor().span();
         let is_changed = |place: Place| {
@@ -183,7 +182,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     fn reject(&mut self, reasons: &[String]) -> DryRunOutcome {
         let predicted = self.list_predicted();
         let is_resolved =
-            |alone: &&Reported| !predicted.iter().any(|error| is_same_error(error, alone));
+            |alone: &&Finding| !predicted.iter().any(|error| is_same_error(error, alone));
         let dependencies = Dependencies {
             rejected: self.edit,
             resolved: self.list_predicted_alone().iter().filter(is_resolved).collect(),
@@ -244,7 +243,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     fn add_rejection(&mut self, reason: &str) {
         let object = self.edit.object;
         let path = find_field_path(reason);
-        let is_same = |error: &Reported| {
+        let is_same = |error: &Finding| {
             error.rule != dry_run_order::RULE.name
                 && path.is_none_or(|path| is_about_field(error, object, path))
         };
@@ -267,8 +266,8 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     }
 
     /// Quotes the server in the first matching error of the simulation, if there is one.
-    fn confirm_prediction(&mut self, reason: &str, matches: impl Fn(&Reported) -> bool) -> bool {
-        let is_confirmed = |error: &Reported| self.is_predicted(error) && matches(error);
+    fn confirm_prediction(&mut self, reason: &str, matches: impl Fn(&Finding) -> bool) -> bool {
+        let is_confirmed = |error: &Finding| self.is_predicted(error) && matches(error);
         let Some(position) = self.findings.iter().position(is_confirmed) else {
             return false;
         };
@@ -287,10 +286,12 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             .unwrap_or(self.result.place.span)
     }
 
-    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Reported {
+    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Finding {
         let place = self.result.place;
-        Reported::without_rule(code, Severity::Warning, Origin::Change, place, message)
-            .map(|base| Finding { subject: Arc::clone(&self.edit.subject), ..base })
+        Finding {
+            subject: Arc::clone(&self.edit.subject),
+            ..Finding::without_rule(code, Severity::Warning, Origin::Change, place, message)
+        }
     }
 
     fn add_gap(&mut self, message: impl Into<Message>) {
@@ -305,13 +306,13 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         message: impl Into<Message>,
         help: Option<String>,
     ) {
-        let error = self.build_finding(code, message).map(|base| Finding {
+        let error = Finding {
             severity: Severity::Error,
             origin: Origin::Admission,
             place: self.edit.object.place(span),
             help,
-            ..base
-        });
+            ..self.build_finding(code, message)
+        };
         self.findings.push(error);
     }
 }

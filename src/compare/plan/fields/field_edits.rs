@@ -14,17 +14,17 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::secrets::ValueContext;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
-use crate::compare::impact::{Change, ImpactKind};
+use crate::compare::impact::{Impact, ImpactKind};
 use crate::compare::plan::fields::field_classes::is_routine;
 use crate::compare::plan::fields::unoffered_regions::find_removed_regions;
-use crate::compare::plan::{FieldEdit, ObjectDetails};
+use crate::compare::plan::{ChangedObject, FieldEdit};
 use crate::gardener::apply::field_at;
 use crate::gardener::provider::setting_lists::to_json;
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
 /// additions and removals are described. Any other field is not analyzed.
 struct FieldTable {
-    /// A [`Change`](crate::compare::impact::Change) describes the edit.
+    /// An [`Impact`](crate::compare::impact::Impact) describes the edit.
     described: &'static [&'static str],
     /// The effect is analyzed, and the edit is listed with both values.
     listed: &'static [&'static str],
@@ -97,7 +97,7 @@ const AUTHORED_FIELDS: [&str; 5] = [
 /// Sets the edited fields in `details`, whose changes are known. `items` are two revisions of a
 /// Shoot, or of a profile if its new effective `profile` is given.
 pub(crate) fn add_field_edits(
-    details: &mut ObjectDetails<'_>,
+    object: &mut ChangedObject<'_>,
     items: Revisions<&DecodedObject<'_>>,
     profile: Option<&EffectiveProfile<'_>>,
 ) {
@@ -118,24 +118,24 @@ pub(crate) fn add_field_edits(
     finder.find_shadowed_sysctls(items);
     finder.mark_unknown_fields(items);
     let fields = std::mem::take(&mut finder.fields).into_iter();
-    (details.other_edits, details.unanalyzed) = fields.partition(|field| {
+    (object.other_edits, object.unanalyzed) = fields.partition(|field| {
         !field.is_unknown_field
             && (finder.is_listed(&field.section) || (profile.is_none() && is_routine(field)))
     });
-    let mut kinds = details.changes.iter().map(Change::kind);
+    let mut kinds = object.impacts.iter().map(Impact::kind);
     if kinds.any(|kind| kind == ImpactKind::Format) {
         // A migration rewrites every machine type and image version, and is one change.
-        details.other_edits.clear();
-    } else if details.changes.is_empty() && details.other_edits.is_empty() {
+        object.other_edits.clear();
+    } else if object.impacts.is_empty() && object.other_edits.is_empty() {
         // An edit without an effect, such as a reordering, is still named.
-        let unanalyzed: HashSet<_> = details.unanalyzed.iter().map(|edit| &edit.path).collect();
+        let unanalyzed: HashSet<_> = object.unanalyzed.iter().map(|edit| &edit.path).collect();
         for (path, values) in roots {
             finder.find_values(values, path, &ValuePath::new(path));
         }
         finder.fields.retain(|edit| !unanalyzed.contains(&edit.path));
-        details.other_edits = finder.fields;
+        object.other_edits = finder.fields;
         if let Some(profile) = profile {
-            combine_removed_regions(&mut details.other_edits, items, profile);
+            combine_removed_regions(&mut object.other_edits, items, profile);
         }
     }
 }

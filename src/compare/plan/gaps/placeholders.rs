@@ -10,7 +10,6 @@ use crate::analysis::messages::{describe_object, join_with_and, truncate_list};
 use crate::base::coverage::{CoverageGap, PLACEHOLDER, UNCHANGED_PLACEHOLDER};
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::source::Substitution;
 use crate::compare::plan::fields::field_edits::list_value_edits;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
@@ -115,7 +114,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
     pub(crate) fn report_literal_placeholders(
         &self,
         pairs: &[ObjectPair<'a>],
-        errors: &mut Vec<Reported>,
+        errors: &mut Vec<Finding>,
         notes: &mut Vec<Diagnostic>,
     ) {
         let positions: HashMap<_, usize> =
@@ -153,13 +152,15 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                     && old.lacks(&value)
                 {
                     let message = format!("{}: {cause}, so it is sent as text", value.path);
-                    let finding = report_gap(PLACEHOLDER, new, message, help)
-                        .map(|base| Finding { place: value.place, ..base });
+                    let finding = Finding {
+                        place: value.place,
+                        ..report_gap(PLACEHOLDER, new, message, help)
+                    };
                     // An extension may evaluate templates in its configuration.
                     let mut names = value.path.steps().iter().filter_map(|step| step.name());
                     if is_deployed && !names.any(|name| name == "providerConfig") {
                         let severity = Severity::Error;
-                        errors.push(finding.map(|base| Finding { severity, ..base }));
+                        errors.push(Finding { severity, ..finding });
                     } else {
                         notes.push(Diagnostic::gap(CoverageGap::Placeholder, finding));
                     }
@@ -173,10 +174,11 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
     pub(crate) fn report_unknown_values(
         &self,
         pairs: &[ObjectPair<'a>],
-        errors: &[Reported],
+        errors: &[Finding],
         gaps: &mut Diagnostics,
     ) {
-        let rejected: HashSet<_> = errors.iter().map(|finding| finding.subject_id()).collect();
+        let rejected: HashSet<_> =
+            errors.iter().map(crate::base::finding::Finding::subject_id).collect();
         let mut explained = HashSet::new();
         for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
             let Some(new) = pair.new.filter(|new| !self.failed.contains(&new.object_id())) else {
@@ -225,8 +227,9 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             !is_annotation(value)
                 && (is_edited_profile || old_values.lacks(value) || is_read(value))
         });
-        let report = |code, message, place| {
-            report_gap(code, new, message, PLACEHOLDER_HELP).map(|base| Finding { place, ..base })
+        let report = |code, message, place| Finding {
+            place,
+            ..report_gap(code, new, message, PLACEHOLDER_HELP)
         };
         let (message, place) = if let Some(first) = relevant.first() {
             let message = format!(

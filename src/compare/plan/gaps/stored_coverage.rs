@@ -10,7 +10,6 @@ use crate::apply::OutdatedExports;
 use crate::base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::pairs::deletions::decide_deletion;
 use crate::compare::plan::pairs::objects::ObjectPair;
@@ -26,11 +25,13 @@ pub(crate) fn report_gap(
     item: &DecodedObject<'_>,
     message: impl Into<Message>,
     help: &str,
-) -> Reported {
+) -> Finding {
     let place = item.name_at();
-    Reported::without_rule(code, Severity::Warning, Origin::Input, place, message).map(|base| {
-        Finding { subject: Arc::clone(item.subject()), help: Some(help.to_owned()), ..base }
-    })
+    Finding {
+        subject: Arc::clone(item.subject()),
+        help: Some(help.to_owned()),
+        ..Finding::without_rule(code, Severity::Warning, Origin::Input, place, message)
+    }
 }
 
 /// Finds the changed Shoots that should be among the stored objects, but are not. `exports` are the
@@ -95,19 +96,21 @@ fn report_unmatched(
     shoot: &DecodedObject<'_>,
     candidates: &[&DecodedObject<'_>],
     sources: &Sources,
-) -> Reported {
+) -> Finding {
     let reason = describe_candidates(shoot, candidates);
     let message = Message::new(reason).append(", so the change was not checked against it");
     let help = advise_key(shoot, sources);
-    report_gap(SHOOT_NOT_STORED, shoot, message, help)
-        .map(|base| Finding { related: label_namesakes(candidates), ..base })
+    Finding {
+        related: label_namesakes(candidates),
+        ..report_gap(SHOOT_NOT_STORED, shoot, message, help)
+    }
 }
 
 fn report_absent(
     shoot: &DecodedObject<'_>,
     namesakes: &[&DecodedObject<'_>],
     sources: &Sources,
-) -> Reported {
+) -> Finding {
     let message = "this existing Shoot is not among the live objects, so the change was checked \
                    only against its old manifest";
     let exports = &sources.deployment().exports;
@@ -121,8 +124,10 @@ fn report_absent(
     } else {
         "check its name and namespace, and that the export is current"
     };
-    report_gap(SHOOT_NOT_STORED, shoot, message.to_owned(), help)
-        .map(|base| Finding { related: label_namesakes(namesakes), ..base })
+    Finding {
+        related: label_namesakes(namesakes),
+        ..report_gap(SHOOT_NOT_STORED, shoot, message.to_owned(), help)
+    }
 }
 
 /// Says which exported objects lack edits of the base, and what was assumed about them.
@@ -148,7 +153,7 @@ pub(crate) fn report_outdated_exports(
         let place = exports[first].name_at();
         let code = OUTDATED_EXPORT;
         let origin = Origin::Input;
-        notes.push(Diagnostic::remark(Reported::without_rule(
+        notes.push(Diagnostic::remark(Finding::without_rule(
             code,
             Severity::Note,
             origin,

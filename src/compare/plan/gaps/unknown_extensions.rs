@@ -5,12 +5,12 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_with_and, quoted};
 use crate::base::config::ProviderRules;
 use crate::base::coverage::CoverageGap;
-use crate::base::reported::Reported;
-use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
+use crate::base::finding::Finding;
+use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind};
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::ComparedRevisions;
 use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::gardener::provider;
 use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
 use crate::linter::rules::provider::unknown_type;
@@ -21,20 +21,19 @@ const HELP: &str = "`--server-dry-run` asks the extension's webhook, if it has o
 /// Returns at most one note for each object. A rejected one needs none.
 pub(crate) fn find_unchecked_configs<'a>(
     objects: &[ChangedObject<'a>],
-    details: &[ObjectDetails<'_>],
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Reported],
+    rejections: &[Finding],
 ) -> Vec<Diagnostic> {
     let rules = &revisions.settings.provider_rules;
-    let notes = objects.iter().zip(details).filter_map(|(object, details)| {
+    let notes = objects.iter().filter_map(|object| {
         let item = object.item;
         let is_added = object.state == ChangeState::Added;
         if item.is_shoot() {
             return is_added.then(|| report_shoot(item, rules))?;
         }
         let needs_image = object.state == ChangeState::Changed
-            && details.unanalyzed.is_empty()
-            && details.changes.iter().any(needs_provider_image);
+            && object.unanalyzed.is_empty()
+            && object.impacts.iter().any(needs_provider_image);
         let parent = revisions.snapshots.new.locate_profile(item).ok()?.parent;
         (needs_image || is_added && has_provider_config(item))
             .then(|| report_profile(item, parent.unwrap_or(item), rules))?
@@ -45,7 +44,7 @@ pub(crate) fn find_unchecked_configs<'a>(
         .collect()
 }
 
-fn needs_provider_image(change: &Change<'_>) -> bool {
+fn needs_provider_image(change: &Impact<'_>) -> bool {
     use ImpactEntryKind::{ImageVersion, Region};
     change.kind() == ImpactKind::Added && matches!(change.list(), Some(ImageVersion | Region))
 }
@@ -59,7 +58,7 @@ fn report_profile(
     item: &DecodedObject<'_>,
     root: &DecodedObject<'_>,
     rules: &ProviderRules,
-) -> Option<Reported> {
+) -> Option<Finding> {
     let name = *root.body.profile()?.provider_type;
     let is_unknown = *rules == ProviderRules::ByType && provider::find(name).is_none();
     (is_unknown && (has_provider_config(item) || has_provider_config(root))).then(|| {
@@ -72,7 +71,7 @@ fn report_profile(
     })
 }
 
-fn report_shoot(item: &DecodedObject<'_>, rules: &ProviderRules) -> Option<Reported> {
+fn report_shoot(item: &DecodedObject<'_>, rules: &ProviderRules) -> Option<Finding> {
     let spec = item.cursor().field("spec");
     let provider = rules.of(*spec.field("provider").field("type").string())?;
     let unknown = find_unknown_extensions(spec, Some(provider)).into_iter();

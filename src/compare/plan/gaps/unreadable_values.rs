@@ -8,9 +8,8 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
-use crate::base::finding::Origin;
+use crate::base::finding::{Finding, Origin};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::compare::plan::gaps::placeholders::PlaceholderReview;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removed_objects};
 use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
@@ -23,7 +22,7 @@ type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);
 pub(crate) fn find_unreadable_values<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
-    errors: &[Reported],
+    errors: &[Finding],
     mut review: Option<&mut PlaceholderReview<'_, 'a>>,
 ) -> Vec<OpenQuestion> {
     let before = &revisions.snapshots.old;

@@ -7,21 +7,21 @@ use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet}
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
+use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind, find_potential_risk};
+use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind, find_potential_risk};
 use crate::compare::plan::LossOwner;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{
     ComparedRevisions, ObjectPair, removes_entries, removes_offered_entries,
 };
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::gardener::maintenance::Strategy;
 
 const MAX_LISTED: usize = 3;
@@ -41,9 +41,8 @@ const NODE_FIELDS: [&[&str]; 3] = [
 pub(crate) fn find_unseen_users<'a>(
     pairs: &[ObjectPair<'a>],
     objects: &[ChangedObject<'a>],
-    details: &[ObjectDetails<'_>],
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Reported],
+    rejections: &[Finding],
 ) -> Diagnostics {
     let sources = revisions.sources;
     let after = &revisions.snapshots.new;
@@ -51,25 +50,26 @@ pub(crate) fn find_unseen_users<'a>(
     if has_whole_fleet(sources) {
         return gaps;
     }
-    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
+    let rejected: HashSet<_> =
+        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
     for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
         let Some(item) = pair.item().filter(|item| {
             item.object.kind != ObjectKind::Shoot && !rejected.contains(&item.subject_id())
         }) else {
             continue;
         };
-        let mut compared = objects.iter().zip(details);
+        let mut compared = objects.iter();
         // An unchanged child is listed only for what the edit does to its own entries.
-        let in_projects = compared.clone().filter(|(object, _)| {
+        let in_projects = compared.clone().filter(|object| {
             object.state == ChangeState::Same
                 && revisions
                     .referenced_profile(object.item)
                     .is_some_and(|parent| parent.is_same_object(item))
         });
-        let in_projects = in_projects.flat_map(|(_, details)| &details.changes);
-        let Some((object, details)) = compared.find(|(object, _)| {
-            object.item.is_same_object(item) && object.state != ChangeState::Added
-        }) else {
+        let in_projects = in_projects.flat_map(|object| &object.impacts);
+        let Some(object) = compared
+            .find(|object| object.item.is_same_object(item) && object.state != ChangeState::Added)
+        else {
             continue;
         };
         // An open question or an error says the same about these.
@@ -79,8 +79,8 @@ pub(crate) fn find_unseen_users<'a>(
         {
             continue;
         }
-        let changes: Vec<_> = details.changes.iter().chain(in_projects).collect();
-        let rollout = details.with_profiles(object, |profiles| {
+        let changes: Vec<_> = object.impacts.iter().chain(in_projects).collect();
+        let rollout = object.with_profiles(|profiles| {
             let Revisions { old, new } = profiles.transpose()?;
             describe_rollout(&old.profile, &new.profile, revisions.settings.now)
                 .or_else(|| describe_replaced_images(&changes, new.artifacts.is_some()))
@@ -111,7 +111,7 @@ pub(crate) fn find_unseen_users<'a>(
             let effect = "Shoots of other projects may use what the change removes";
             gaps.unknown.push(report(effect));
         } else if changes.iter().copied().any(may_harm_users)
-            || details.releases.iter().any(|release| release.effect.risk().is_some())
+            || object.releases.iter().any(|release| release.effect.risk().is_some())
             || changes_node_settings(pair)
         {
             let effect = "the change may put Shoots of other projects at risk";
@@ -130,18 +130,16 @@ pub(crate) fn find_unseen_users<'a>(
 /// all users, or if they come from comparing a new version. A rejected profile releases nothing.
 pub(crate) fn select_release_impacts<'a>(
     pairs: &[ObjectPair<'a>],
-    object: &ChangedObject<'_>,
-    details: &mut ObjectDetails<'_>,
+    object: &mut ChangedObject<'_>,
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Reported],
+    rejections: &[Finding],
 ) {
-    if details.releases.is_empty() && details.losses.is_empty() {
+    if object.releases.is_empty() && object.losses.is_empty() {
         return;
     }
     if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
-        details.releases.clear();
-        details.losses =
-            details.list_losses_of(&LossOwner::PairRule).into_iter().cloned().collect();
+        object.releases.clear();
+        object.losses = object.list_losses_of(&LossOwner::PairRule).into_iter().cloned().collect();
     }
     let profile =
         pairs.iter().filter_map(ObjectPair::item).find(|item| object.item.is_same_object(item));
@@ -149,7 +147,7 @@ pub(crate) fn select_release_impacts<'a>(
         has_users(profile, revisions)
             && describe_partial_fleet(profile, revisions.sources).is_none()
     }) {
-        details.releases.retain(|release| !release.pools.is_empty() || release.baseline.is_some());
+        object.releases.retain(|release| !release.pools.is_empty() || release.baseline.is_some());
     }
 }
 
@@ -166,7 +164,7 @@ pub(crate) fn report_partial_fleet(
 
 /// Whether a change is a risk to any Shoot that uses its entry. The policy decides whether a forced
 /// upgrade has enough notice.
-fn may_harm_users(change: &Change<'_>) -> bool {
+fn may_harm_users(change: &Impact<'_>) -> bool {
     match change.kind() {
         ImpactKind::Impossible
         | ImpactKind::NoArtifact
@@ -213,7 +211,7 @@ pub(crate) fn list_users<'a>(
 
 /// Says that pools would not keep the image of their version. Where the provider images are known,
 /// another flavor matters only through them.
-fn describe_replaced_images(changes: &[&Change<'_>], has_provider_images: bool) -> Option<String> {
+fn describe_replaced_images(changes: &[&Impact<'_>], has_provider_images: bool) -> Option<String> {
     let is_replaced = changes.iter().any(|change| match change.kind() {
         _ if change.is_repair => false,
         ImpactKind::NoArtifact | ImpactKind::Incompatible => true,

@@ -8,15 +8,13 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::risk::RiskKind;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::SHOOT_PURPOSES;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{
-    ChangedObject, FieldEdit, Harm, NodePlan, ObjectDetails, ShootHazards, ShootPlan,
-};
+use crate::compare::plan::{ChangedObject, FieldEdit, Harm, NodePlan, ShootHazards, ShootPlan};
 use crate::gardener::apply::field_at;
 
 const PURPOSE: &str = "spec.purpose";
@@ -29,11 +27,11 @@ pub(super) fn add_hazards<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
     nodes: &NodePlan<'a>,
-    rejections: &[Reported],
-    objects: &[ChangedObject<'a>],
-    details: &mut [ObjectDetails<'a>],
+    rejections: &[Finding],
+    objects: &mut [ChangedObject<'a>],
 ) {
-    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
+    let rejected: HashSet<_> =
+        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
     let plans: HashMap<_, _> =
         nodes.shoots.iter().map(|plan| (plan.item.object_id(), plan)).collect();
     let updates: HashMap<_, _> = pairs
@@ -42,7 +40,7 @@ pub(super) fn add_hazards<'a>(
         .filter(|update| update.new.is_shoot() && !rejected.contains(&update.new.subject_id()))
         .map(|update| (update.new.object_id(), update))
         .collect();
-    for (object, details) in objects.iter().zip(details) {
+    for object in objects {
         let id = object.item.object_id();
         let Some(&manifests) = updates.get(&id) else { continue };
         // A placeholder can be compared with the old manifest, but not with a stored value.
@@ -50,7 +48,7 @@ pub(super) fn add_hazards<'a>(
             Some(&stored) if manifests.new.unread.is_empty() => stored,
             _ => manifests,
         };
-        details.hazards = Some(examine_update(manifests, shoots, plans.get(&id).copied(), details));
+        object.hazards = Some(examine_update(manifests, shoots, plans.get(&id).copied(), object));
     }
 }
 
@@ -59,7 +57,7 @@ fn examine_update<'a>(
     manifests: Revisions<&'a DecodedObject<'a>>,
     shoots: Revisions<&'a DecodedObject<'a>>,
     plan: Option<&ShootPlan<'_>>,
-    details: &mut ObjectDetails<'_>,
+    object: &mut ChangedObject<'_>,
 ) -> ShootHazards<'a> {
     let manifest = manifests.new;
     let mut hazards = ShootHazards {
@@ -73,25 +71,25 @@ fn examine_update<'a>(
     };
     let roots = shoots.map(DecodedObject::cursor);
     if pools::taints_last_pool(roots) {
-        let place = find_taint_edit(details).map_or(manifest.name_at(), |edit| edit.place);
+        let place = find_taint_edit(object).map_or(manifest.name_at(), |edit| edit.place);
         hazards.harms.push((Harm::AllPoolsTainted, place));
     }
     let mut examined = list_granting_fields(roots);
     for (harm, field) in list_harmful_edits(roots, hazards.purposes) {
-        if let Some(edit) = find_placeholder_edit(details, field, manifests) {
+        if let Some(edit) = find_placeholder_edit(object, field, manifests) {
             hazards.undetermined.extend(harm.risk().map(|risk| (risk, edit.place)));
         } else {
-            let edit = list_edits_within(details, field).next();
+            let edit = list_edits_within(object, field).next();
             hazards.harms.push((harm, edit.map_or(manifest.name_at(), |edit| edit.place)));
             examined.push(field);
         }
     }
-    if let Some(edit) = find_placeholder_edit(details, "spec.hibernation.enabled", manifests)
+    if let Some(edit) = find_placeholder_edit(object, "spec.hibernation.enabled", manifests)
         && edit.values.new.as_ref().is_some_and(serde_json::Value::is_string)
     {
         hazards.undetermined.push((RiskKind::ShootHibernated, edit.place));
     }
-    mark_examined(details, &examined);
+    mark_examined(object, &examined);
     hazards
 }
 
@@ -115,36 +113,36 @@ fn list_granting_fields(roots: Revisions<Cursor<'_>>) -> Vec<&'static str> {
     fields
 }
 
-fn find_taint_edit<'d>(details: &'d ObjectDetails<'_>) -> Option<&'d FieldEdit> {
-    details.other_edits.iter().find(|edit| {
+fn find_taint_edit<'d>(object: &'d ChangedObject<'_>) -> Option<&'d FieldEdit> {
+    object.other_edits.iter().find(|edit| {
         let pool = edit.path.split_entry("spec.provider.workers");
         pool.is_some_and(|(_, field)| field.is_within("taints"))
     })
 }
 
 fn list_edits_within<'d>(
-    details: &'d ObjectDetails<'_>,
+    object: &'d ChangedObject<'_>,
     field: &'static str,
 ) -> impl Iterator<Item = &'d FieldEdit> {
-    let edits = details.unanalyzed.iter().chain(&details.other_edits);
+    let edits = object.unanalyzed.iter().chain(&object.other_edits);
     edits.filter(move |edit| edit.path.is_within(field))
 }
 
 /// Finds an edit within `field` whose effect depends on the value of a placeholder.
 fn find_placeholder_edit<'d>(
-    details: &'d ObjectDetails<'_>,
+    object: &'d ChangedObject<'_>,
     field: &'static str,
     manifests: Revisions<&DecodedObject<'_>>,
 ) -> Option<&'d FieldEdit> {
-    list_edits_within(details, field).find(|edit| changes_placeholder(edit, manifests))
+    list_edits_within(object, field).find(|edit| changes_placeholder(edit, manifests))
 }
 
 /// Moves the edits within the `examined` fields out of the unanalyzed ones.
-fn mark_examined(details: &mut ObjectDetails<'_>, examined: &[&str]) {
+fn mark_examined(object: &mut ChangedObject<'_>, examined: &[&str]) {
     let is_examined = |edit: &mut FieldEdit| {
         !edit.is_unknown_field && examined.iter().any(|field| edit.path.is_within(field))
     };
-    details.other_edits.extend(details.unanalyzed.extract_if(.., is_examined));
+    object.other_edits.extend(object.unanalyzed.extract_if(.., is_examined));
 }
 
 /// Returns `spec.purpose`, or its default.

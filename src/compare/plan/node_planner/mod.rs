@@ -9,16 +9,16 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::CoverageGap;
+use crate::base::finding::Finding;
 use crate::base::model::edit_path::EditPath;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::fields::harmless_edits::has_known_effect;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
 use crate::compare::plan::results::diagnostics::Diagnostics;
 use crate::compare::plan::units::find_endangered_shoots;
 use crate::compare::plan::{
-    ChangeState, ChangedObject, FieldEdit, NodePlan, ObjectDetails, ShootEvent, ShootPlan,
+    ChangeState, ChangedObject, FieldEdit, NodePlan, ShootEvent, ShootPlan,
 };
 use crate::gardener::nodes::{CauseKind, NodeCause, NodeTiming, PoolChange};
 
@@ -34,7 +34,7 @@ impl<'a> NodePlan<'a> {
         pairs: &[ObjectPair<'a>],
         revisions: &'a ComparedRevisions<'a>,
         exports: &'a [DecodedObject<'a>],
-        rejections: &[Reported],
+        rejections: &[Finding],
     ) -> Self {
         let rejected: HashSet<_> = rejections
             .iter()
@@ -53,7 +53,8 @@ impl<'a> NodePlan<'a> {
     /// delays the edits that wait for a sync.
     pub(super) fn account_for_unapplied(&mut self, gaps: &Diagnostics, sources: &Sources) {
         let unapplied = gaps.list_notes(CoverageGap::NotApplied);
-        let unapplied: HashSet<_> = unapplied.map(|finding| finding.subject_id()).collect();
+        let unapplied: HashSet<_> =
+            unapplied.map(crate::base::finding::Finding::subject_id).collect();
         for shoot in &mut self.shoots {
             if !unapplied.contains(&shoot.item.subject_id()) {
                 continue;
@@ -77,7 +78,6 @@ impl<'a> NodePlan<'a> {
     pub(super) fn mark_explained(
         &self,
         objects: &mut [ChangedObject<'a>],
-        details: &mut [ObjectDetails<'_>],
         snapshot: &Snapshot<'a>,
     ) {
         let shoots: HashMap<_, _> =
@@ -87,9 +87,9 @@ impl<'a> NodePlan<'a> {
             .filter(|pool| pool.is_caused_by_profile())
             .filter_map(|pool| Some(pool.shoot.changed_profile?.object_id()))
             .collect();
-        for (object, details) in objects.iter_mut().zip(details) {
+        for object in objects {
             let id = object.item.object_id();
-            let fields = &mut details.unanalyzed;
+            let fields = &mut object.unanalyzed;
             let is_profile_field = |section: &str| PROFILE_FIELDS.contains(&section);
             let shoot = shoots.get(&id);
             let is_known = |field: &mut FieldEdit| {
@@ -97,9 +97,9 @@ impl<'a> NodePlan<'a> {
                     && (has_known_effect(field, snapshot.locate_profile(object.item).is_ok())
                         || shoot.is_some_and(|shoot| shoot.explains(&field.path)))
             };
-            details.other_edits.extend(fields.extract_if(.., is_known));
+            object.other_edits.extend(fields.extract_if(.., is_known));
             if let Some(shoot) = shoot {
-                details.other_edits.retain(|field| !shoot.states(&field.path));
+                object.other_edits.retain(|field| !shoot.states(&field.path));
             } else if fields.iter().any(|field| is_profile_field(&field.section))
                 && snapshot.has_shoots(object.item)
             {
@@ -109,12 +109,12 @@ impl<'a> NodePlan<'a> {
                     })
                     .collect();
                 if !profiles.contains(&id) {
-                    details.other_edits.extend(known);
+                    object.other_edits.extend(known);
                 }
             }
             let sections: HashSet<_> = fields.iter().map(|field| &field.section).collect();
             object.not_judged.retain(|section| sections.contains(section));
-            details.affects_nodes = object.state == ChangeState::Changed
+            object.affects_nodes = object.state == ChangeState::Changed
                 && (shoots.contains_key(&id) || profiles.contains(&id));
         }
     }

@@ -10,21 +10,20 @@ use crate::base::secrets::ValueContext;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit};
 use crate::gardener::apply::merge_key;
 
 pub(crate) fn list_extensions<'a>(
-    objects: &[ChangedObject<'a>],
-    details: &mut [ObjectDetails<'_>],
+    objects: &mut [ChangedObject<'a>],
     revisions: &ComparedRevisions<'a>,
 ) {
-    for (object, details) in objects.iter().zip(details) {
+    for object in objects {
         let child = object.item;
         if object.state == ChangeState::Added
             && child.object.kind == ObjectKind::NamespacedCloudProfile
             && let Some(parent) = revisions.referenced_profile(child)
         {
-            let mut finder = ExtensionFinder { file: child.file, edits: &mut details.other_edits };
+            let mut finder = ExtensionFinder { file: child.file, edits: &mut object.other_edits };
             let inherited = parent.cursor().field("spec");
             for (name, own) in child.cursor().field("spec").map(|name, field| (*name, field)).value
             {

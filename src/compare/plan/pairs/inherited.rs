@@ -9,41 +9,41 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{
-    Change, ChangeMerger, ImpactKind, merge_release_impacts, merge_risks,
+    ChangeMerger, Impact, ImpactKind, merge_release_impacts, merge_risks,
 };
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject};
 
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
 /// on its own entries.
 pub(crate) fn merge_into_parents<'m, 'p>(
-    mut objects: Vec<(ChangedObject<'m>, ObjectDetails<'m>)>,
+    mut objects: Vec<ChangedObject<'m>>,
     parent_of: impl Fn(&'m DecodedObject<'m>) -> Option<ObjectId<'p>>,
-) -> Vec<(ChangedObject<'m>, ObjectDetails<'m>)> {
+) -> Vec<ChangedObject<'m>> {
     let mut families: BTreeMap<ObjectId<'p>, Vec<usize>> = BTreeMap::new();
-    for (index, (object, _)) in objects.iter().enumerate() {
+    for (index, object) in objects.iter().enumerate() {
         if let Some(parent) = parent_of(object.item) {
             families.entry(parent).or_default().push(index);
         }
     }
     for (id, mut children) in families {
-        children.stable_sort_by(|a, b| compare_names(objects[*a].0.item, objects[*b].0.item));
-        let is_parent = |(object, _): &(ChangedObject<'_>, _)| {
+        children.stable_sort_by(|a, b| compare_names(objects[*a].item, objects[*b].item));
+        let is_parent = |object: &ChangedObject<'_>| {
             object.state == ChangeState::Changed && object.item.object_id() == id
         };
         let Some(parent) = objects.iter().position(is_parent) else {
             continue;
         };
-        let mut merger = ChangeMerger::from_parent(std::mem::take(&mut objects[parent].1.changes));
-        let mut losses = std::mem::take(&mut objects[parent].1.losses);
+        let mut merger = ChangeMerger::from_parent(std::mem::take(&mut objects[parent].impacts));
+        let mut losses = std::mem::take(&mut objects[parent].losses);
         let mut project_losses = Vec::new();
         let mut without_image = Vec::new();
         for child in children {
-            let (object, details) = &mut objects[child];
-            remove_inherited(&mut details.losses, &losses);
+            let object = &mut objects[child];
+            remove_inherited(&mut object.losses, &losses);
             if object.state != ChangeState::Same {
                 continue;
             }
-            for mut loss in details.losses.drain(..) {
+            for mut loss in object.losses.drain(..) {
                 if loss.loss.is_total() && loss.loss.failure.is_none() {
                     without_image
                         .extend(loss.machine_types.iter().map(|name| (object.item, *name)));
@@ -52,26 +52,26 @@ pub(crate) fn merge_into_parents<'m, 'p>(
                 project_losses.push(loss);
             }
             let entries = child_entries(object.item);
-            merger.take_inherited(&mut details.changes, |change| entries.is_involved_in(change));
-            let risks = std::mem::take(&mut details.risks);
-            let updates = std::mem::take(&mut details.updates);
-            let releases = std::mem::take(&mut details.releases);
-            objects[parent].1.releases.extend(releases);
-            objects[parent].1.risks.extend(risks);
-            objects[parent].1.updates.extend(updates);
+            merger.take_inherited(&mut object.impacts, |change| entries.is_involved_in(change));
+            let risks = std::mem::take(&mut object.risks);
+            let updates = std::mem::take(&mut object.updates);
+            let releases = std::mem::take(&mut object.releases);
+            objects[parent].releases.extend(releases);
+            objects[parent].risks.extend(risks);
+            objects[parent].updates.extend(updates);
         }
-        let details = &mut objects[parent].1;
+        let object = &mut objects[parent];
         losses.extend(merge_project_losses(project_losses));
-        details.losses = losses;
-        details.projects.without_image = without_image;
-        details.changes = merger.finish();
-        details.releases = merge_release_impacts(std::mem::take(&mut details.releases));
-        details.risks = merge_risks(std::mem::take(&mut details.risks));
+        object.losses = losses;
+        object.projects.without_image = without_image;
+        object.impacts = merger.finish();
+        object.releases = merge_release_impacts(std::mem::take(&mut object.releases));
+        object.risks = merge_risks(std::mem::take(&mut object.risks));
     }
-    objects.retain(|(object, details)| object.state != ChangeState::Same || details.has_impact());
+    objects.retain(|object| object.state != ChangeState::Same || object.has_impact());
     let key =
         |object: &ChangedObject<'_>| (object.state == ChangeState::Same, object.item.object.kind);
-    objects.stable_sort_by(|(a, _), (b, _)| {
+    objects.stable_sort_by(|a, b| {
         key(a)
             .cmp(&key(b))
             .then_with(|| compare_names(a.item, b.item))
@@ -101,7 +101,7 @@ impl ChildEntries<'_> {
     }
 
     /// Whether an impact involves one of these entries.
-    fn is_involved_in(&self, change: &Change<'_>) -> bool {
+    fn is_involved_in(&self, change: &Impact<'_>) -> bool {
         // No wildcard, so that a new kind has to be classified here.
         let is_about_combinations = match change.kind() {
             ImpactKind::Incompatible

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::config::risk::RiskKind;
 use crate::base::sort::StableSort;
 use crate::compare::impact::{ProfileLoss, ReleaseEffect, ReleaseEffectKind, ReleaseImpact};
-use crate::compare::plan::ObjectDetails;
+use crate::compare::plan::ChangedObject;
 use crate::gardener::flavor_map::losses::LossKind;
 
 /// A result of one comparison, which another may have found too.
@@ -41,7 +41,7 @@ pub(crate) enum LossOwner<'a> {
     Entry(BTreeSet<&'a str>),
 }
 
-impl<'a> ObjectDetails<'a> {
+impl<'a> ChangedObject<'a> {
     fn find_loss_owner(&self, evidence: LossEvidence<'_, 'a>) -> LossOwner<'a> {
         match evidence {
             LossEvidence::Map(lost) => match (&lost.loss.kind, &lost.loss.failure) {
@@ -148,12 +148,12 @@ impl<'a> ObjectDetails<'a> {
 }
 
 /// Keeps the forecasts and the comparisons of new versions that have no other owner, in that order.
-pub(crate) fn select_release_entries(details: &mut ObjectDetails<'_>) {
+pub(crate) fn select_release_entries(object: &mut ChangedObject<'_>) {
     let mut owners = Vec::new();
-    for impact in &details.releases {
-        owners.push(details.find_loss_owner(LossEvidence::for_release(impact)));
+    for impact in &object.releases {
+        owners.push(object.find_loss_owner(LossEvidence::for_release(impact)));
     }
-    let mut impacts = std::mem::take(&mut details.releases);
+    let mut impacts = std::mem::take(&mut object.releases);
     for (position, owner) in owners.iter().enumerate() {
         if let LossOwner::Forecast(forecast) = *owner {
             let ReleaseImpact { machine_types, reason, .. } = impacts[position].clone();
@@ -165,18 +165,18 @@ pub(crate) fn select_release_entries(details: &mut ObjectDetails<'_>) {
     }
     for (impact, owner) in impacts.into_iter().zip(owners) {
         if matches!(owner, LossOwner::Entry(_)) {
-            details.releases.push(impact);
+            object.releases.push(impact);
         }
     }
-    details.releases.stable_sort_by_key(|impact| impact.baseline.is_some());
+    object.releases.stable_sort_by_key(|impact| impact.baseline.is_some());
 }
 
 /// Adds an entry for each loss that has no other owner. `runs_rules` says whether the report also has
 /// the findings of the rules about a change.
-pub(crate) fn add_loss_entries(details: &mut ObjectDetails<'_>, runs_rules: bool) {
+pub(crate) fn add_loss_entries(object: &mut ChangedObject<'_>, runs_rules: bool) {
     let mut entries = Vec::new();
-    for lost in &details.losses {
-        let machine_types = match details.find_loss_owner(LossEvidence::Map(lost)) {
+    for lost in &object.losses {
+        let machine_types = match object.find_loss_owner(LossEvidence::Map(lost)) {
             LossOwner::Entry(machine_types) => machine_types,
             LossOwner::PairRule | LossOwner::MachineRule if !runs_rules => {
                 lost.machine_types.iter().copied().collect()
@@ -197,7 +197,7 @@ pub(crate) fn add_loss_entries(details: &mut ObjectDetails<'_>, runs_rules: bool
             pools: Vec::new(),
         });
     }
-    details.releases.append(&mut entries);
+    object.releases.append(&mut entries);
 }
 
 fn describe_effect(lost: &ProfileLoss<'_>) -> ReleaseEffect {

@@ -20,7 +20,7 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::threads;
 use crate::compare::impact::{
-    self, AffectedPool, Change, CompareOptions, ObjectImpact, ProfileRevision, ReferencingShoot,
+    self, AffectedPool, CompareOptions, Impact, ObjectImpact, ProfileRevision, ReferencingShoot,
     SharedResults,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
@@ -35,10 +35,10 @@ use crate::compare::plan::pairs::unchanged_children::{
     Family, UnchangedChild, group_by_parent, merge_profiles,
 };
 use crate::compare::plan::pairs::unreadable::HiddenObjects;
-use crate::compare::plan::results::comparison::UncertainRisks;
+use crate::compare::plan::results::changed::UncertainRisks;
 use crate::compare::plan::results::merged_profiles::ChildRevisions;
 use crate::compare::plan::results::question::OpenQuestion;
-use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 
@@ -158,9 +158,6 @@ pub(crate) struct ComparedRevisions<'a> {
     pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
-    /// Whether children get [`ChangedObject::profiles`]. Callers of the library expect
-    /// them, whereas a report needs only [`ObjectDetails::profile`].
-    pub keeps_merged_children: bool,
     pub options: CompareOptions,
 }
 
@@ -355,7 +352,7 @@ impl<'a> ComparedRevisions<'a> {
     fn compare_children(
         &'a self,
         children: &'a [(ObjectComparison<'a>, ChildRevisions<'a>)],
-    ) -> Vec<(ChangedObject<'a>, ObjectDetails<'a>)> {
+    ) -> Vec<ChangedObject<'a>> {
         let snapshots = &self.snapshots;
         visit_merged(
             [&snapshots.old, &snapshots.new],
@@ -375,10 +372,10 @@ impl<'a> ComparedRevisions<'a> {
         job: &'a ObjectComparison<'a>,
         child: &'a ChildRevisions<'a>,
         profiles: Option<Revisions<&EffectiveProfile<'a>>>,
-    ) -> (ChangedObject<'a>, ObjectDetails<'a>) {
+    ) -> ChangedObject<'a> {
         let now = self.settings.now;
         let snapshots = &self.snapshots;
-        let mut details = ObjectDetails::default();
+        let mut object = describe_object(job);
         if let Some(profiles) = profiles {
             let matchers = profiles.map(|effective| Matcher::new(&effective.profile));
             let revisions = Revisions::from_fn(|side| {
@@ -388,19 +385,13 @@ impl<'a> ComparedRevisions<'a> {
             let shared = SharedResults::default();
             let impact =
                 impact::profile_changes(old, new, &job.edits, &job.users, shared, self.options);
-            details = impact.detach(&snapshots.new.text).into();
-            add_field_edits(&mut details, profiles.map(|profile| profile.item), Some(profiles.new));
+            object.set_impact(impact.detach(&snapshots.new.text));
+            add_field_edits(&mut object, profiles.map(|profile| profile.item), Some(profiles.new));
         }
-        details.child = Some(child);
-        let (mut object, details) = describe_object(job, details);
+        object.child = Some(child);
         object.lacks_flavors =
             profiles.is_some_and(|profiles| lacks_flavors(profiles.new, &snapshots.new));
-        if self.keeps_merged_children {
-            let kept =
-                Revisions::from_fn(|side| snapshots[side].keep_effective(child.items[side]?));
-            object.profiles = kept.transpose().map(|Revisions { old, new }| [old, new]);
-        }
-        (object, details)
+        object
     }
 
     /// The unchanged children of changed profiles that have entries or Shoots.
@@ -441,16 +432,16 @@ impl<'a> ComparedRevisions<'a> {
         &'a self,
         inputs: &'a ComparisonInputs<'a>,
         matchers: &'a [MatcherPair<'a>],
-    ) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
+    ) -> Vec<ChangedObject<'a>> {
         let (shoots, others): (Vec<_>, Vec<_>) =
             inputs.changed.iter().zip(matchers).partition(|(job, _)| job.edited_shoot().is_some());
         let mut objects = threads::map_each(&others, 1, |(job, matchers)| {
-            describe_object(job, compare_profile(job, matchers, self.options))
+            compare_profile(job, matchers, self.options)
         });
         let edits: Vec<_> = shoots.iter().filter_map(|(job, _)| job.edited_shoot()).collect();
         let impacts = compare_shoots(&edits, &self.snapshots, self.settings);
         for ((job, _), impact) in shoots.into_iter().zip(impacts) {
-            objects.push(describe_object(job, describe_shoot_edit(job, impact)));
+            objects.push(describe_shoot_edit(job, impact));
         }
         objects.extend(self.compare_children(&inputs.children));
         for family in &inputs.families {
@@ -462,19 +453,13 @@ impl<'a> ComparedRevisions<'a> {
             Some(resolved.parent.item.object_id())
         });
         add_project_effects(&mut objects, &self.snapshots.new);
-        let (mut objects, details): (Vec<_>, Vec<_>) = objects.into_iter().unzip();
-        if self.keeps_merged_children {
-            for family in &inputs.families {
-                family.add_profiles(&mut objects);
-            }
-        }
-        for (object, details) in objects.iter_mut().zip(&details) {
-            let sections = details.unanalyzed.iter().map(|field| &field.section);
+        for object in &mut objects {
+            let sections = object.unanalyzed.iter().map(|field| &field.section);
             let sections: BTreeSet<_> = sections.collect();
             object.not_judged = sections.into_iter().cloned().collect();
         }
         mark_lacking_flavors(&mut objects, &self.snapshots.new);
-        (objects, details)
+        objects
     }
 }
 
@@ -518,52 +503,50 @@ fn compare_profile<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
     options: CompareOptions,
-) -> ObjectDetails<'m> {
-    let mut details = ObjectDetails::default();
+) -> ChangedObject<'m> {
+    let mut object = describe_object(job);
     if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
         let revisions = Revisions::from_fn(|side| {
             ProfileRevision::new(&profiles[side], &matchers[side], options.now)
         });
         let Revisions { old, new } = &revisions;
         let shared = SharedResults::default();
-        details = impact::profile_changes(old, new, &job.edits, &job.users, shared, options).into();
-        details.uncertain_risks.extend(find_orphan_risks(job, revisions.as_ref(), options));
-        details.uncertain_risks.extend(take_uncertain_risks(&mut details.risks, &profiles.new));
+        object
+            .set_impact(impact::profile_changes(old, new, &job.edits, &job.users, shared, options));
+        object.uncertain_risks.extend(find_orphan_risks(job, revisions.as_ref(), options));
+        object.uncertain_risks.extend(take_uncertain_risks(&mut object.risks, &profiles.new));
         let items = profiles.as_ref().map(|profile| profile.item);
-        add_field_edits(&mut details, items, Some(&profiles.new));
+        add_field_edits(&mut object, items, Some(&profiles.new));
     }
-    details
+    object
 }
 
 fn describe_shoot_edit<'m>(
-    job: &ObjectComparison<'_>,
+    job: &'m ObjectComparison<'m>,
     impact: ObjectImpact<'m>,
-) -> ObjectDetails<'m> {
-    let mut details = impact.into();
+) -> ChangedObject<'m> {
+    let mut object = describe_object(job);
+    object.set_impact(impact);
     if let Some(manifests) = Revisions::new(job.pair.old, job.pair.new).transpose() {
-        add_field_edits(&mut details, manifests, None);
+        add_field_edits(&mut object, manifests, None);
     }
-    details
+    object
 }
 
-fn describe_object<'m>(
-    job: &'m ObjectComparison<'m>,
-    mut details: ObjectDetails<'m>,
-) -> (ChangedObject<'m>, ObjectDetails<'m>) {
-    if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
-        let pools = job.referrers.shoots.iter().map(|shoot| AffectedPool::whole(shoot));
-        let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());
-        details.changes.push(removal);
-    }
-    details.previous = job.pair.old;
+fn describe_object<'m>(job: &'m ObjectComparison<'m>) -> ChangedObject<'m> {
     let is_renamed = job.pair.state == ChangeState::Renamed;
-    let object = ChangedObject {
+    let mut object = ChangedObject {
         profiles: job.profiles.as_deref().map(|Revisions { old, new }| [old, new]),
         other: if is_renamed { job.pair.old } else { None },
         lost: job.referrers.clone(),
+        previous: job.pair.old,
         ..ChangedObject::new(job.item, job.pair.state, job.has_namesake)
     };
-    (object, details)
+    if object.is_removed_in_use() {
+        let pools = job.referrers.shoots.iter().map(|shoot| AffectedPool::whole(shoot));
+        object.impacts.push(Impact::for_removed_profile(job.item.name_at(), pools.collect()));
+    }
+    object
 }
 
 /// Forecasts the orphaned Shoots as if their NamespacedCloudProfiles only inherited from this profile.

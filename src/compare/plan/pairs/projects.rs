@@ -14,13 +14,13 @@ use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::compare::impact::{
-    Change, ChangeValue, DateOverride, ImpactEntryKind, ImpactKind, ReleaseEffect,
+    ChangeValue, DateOverride, Impact, ImpactEntryKind, ImpactKind, ReleaseEffect,
     ReleaseEffectKind, ReleaseImpact, find_unchanged_selection,
 };
 use crate::compare::plan::pairs::inherited::compare_names;
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::merge::says_more_than_a_date;
+use crate::gardener::merge::replaces_parent_version;
 use crate::gardener::shoot::ImageVersion;
 
 /// What the projects of an edited CloudProfile make of its edit.
@@ -55,7 +55,7 @@ struct Child<'a> {
 
 /// Sets the project effects of each edited CloudProfile.
 pub(super) fn add_project_effects<'a>(
-    objects: &mut [(ChangedObject<'a>, ObjectDetails<'a>)],
+    objects: &mut [ChangedObject<'a>],
     snapshot: &'a Snapshot<'a>,
 ) {
     let children = snapshot.objects().iter().filter_map(|&item| {
@@ -63,23 +63,23 @@ pub(super) fn add_project_effects<'a>(
         let parent = snapshot.parents().find(item, child, snapshot.sources)?.parent;
         Some((parent.item.object_id(), Child { item, spec: &child.spec, parent }))
     });
-    let moved = objects.iter().filter(|(object, details)| {
+    let moved = objects.iter().filter(|object| {
         as_namespaced(object.item).is_some()
-            && find_unchanged_selection(&details.changes, false).is_none()
+            && find_unchanged_selection(&object.impacts, false).is_none()
     });
-    let moved: HashSet<_> = moved.map(|(object, _)| object.item.object_id()).collect();
+    let moved: HashSet<_> = moved.map(|object| object.item.object_id()).collect();
     for (id, mut children) in group_by_key(children) {
-        let parent = objects.iter_mut().find(|(object, _)| {
-            object.state == ChangeState::Changed && object.item.object_id() == id
-        });
-        let Some((_, details)) = parent else { continue };
+        let parent = objects
+            .iter_mut()
+            .find(|object| object.state == ChangeState::Changed && object.item.object_id() == id);
+        let Some(object) = parent else { continue };
         children.stable_sort_by(|a, b| compare_names(a.item, b.item));
-        details.projects.machine_types = list_machine_types(&children);
-        details.projects.claims = list_claims(&details.changes, &children, snapshot);
-        add_overrides(details, &children);
+        object.projects.machine_types = list_machine_types(&children);
+        object.projects.claims = list_claims(&object.impacts, &children, snapshot);
+        add_overrides(object, &children);
         if children.iter().any(|child| moved.contains(&child.item.object_id())) {
-            details.projects.changes_selection = true;
-            let changes = details.changes.iter_mut();
+            object.projects.changes_selection = true;
+            let changes = object.impacts.iter_mut();
             for change in changes.filter(|change| change.kind() == ImpactKind::Vocabulary) {
                 change.flavor = None;
             }
@@ -97,7 +97,7 @@ fn list_machine_types<'a>(children: &[Child<'a>]) -> Vec<(String, Vec<&'a str>)>
 }
 
 fn list_claims<'a>(
-    changes: &[Change<'_>],
+    changes: &[Impact<'_>],
     children: &[Child<'a>],
     snapshot: &'a Snapshot<'a>,
 ) -> Vec<ImplicitClaim> {
@@ -127,7 +127,7 @@ fn list_claims<'a>(
 }
 
 /// Returns the capabilities that are new or gain a value. The API server derives the architecture.
-fn list_widened_capabilities<'c>(change: &'c Change<'_>) -> Vec<&'c str> {
+fn list_widened_capabilities<'c>(change: &'c Impact<'_>) -> Vec<&'c str> {
     let definitions = Revisions::new(&change.before, &change.after).map(|value| match value {
         Some(ChangeValue::Capabilities(definitions)) => &definitions[..],
         _ => &[],
@@ -147,7 +147,7 @@ fn list_omitting_entries(spec: &CloudProfile<'_>, capability: &str) -> Vec<Strin
     let machines = spec.machine_types.iter().filter(|machine| omits(&machine.capabilities));
     let mut entries: Vec<String> = machines.map(|machine| (*machine.name).to_owned()).collect();
     for image in spec.machine_images.iter() {
-        for version in image.versions.iter().filter(|version| says_more_than_a_date(version)) {
+        for version in image.versions.iter().filter(|version| replaces_parent_version(version)) {
             let flavors = &version.capability_flavors;
             if flavors.is_empty() || flavors.iter().any(|flavor| omits(&flavor.capabilities)) {
                 entries.push(format!("{} {}", *image.name, *version.version()));
@@ -158,8 +158,8 @@ fn list_omitting_entries(spec: &CloudProfile<'_>, capability: &str) -> Vec<Strin
 }
 
 /// Records the overrides of the edited dates, and reports those that the parent's date now passes.
-fn add_overrides<'a>(details: &mut ObjectDetails<'a>, children: &[Child<'a>]) {
-    let edits = details.changes.iter().filter(|change| change.kind() == ImpactKind::Classification);
+fn add_overrides<'a>(object: &mut ChangedObject<'a>, children: &[Child<'a>]) {
+    let edits = object.impacts.iter().filter(|change| change.kind() == ImpactKind::Classification);
     for change in edits {
         let dates = Revisions::new(&change.before, &change.after).map(find_expiration);
         let Some(entry) = &change.entry else { continue };
@@ -176,10 +176,10 @@ fn add_overrides<'a>(details: &mut ObjectDetails<'a>, children: &[Child<'a>]) {
         };
         let passed: Vec<_> =
             overrides.iter().filter(|(_, expiration, _)| is_passed(expiration.date)).collect();
-        if let Some(((_, _, place), profile)) = passed.first().zip(details.profile.clone()) {
+        if let Some(((_, _, place), profile)) = passed.first().zip(object.profile.clone()) {
             let earlier = passed.iter().map(|(_, expiration, _)| expiration.clone()).collect();
             let kind = ReleaseEffectKind::EarlierOverrides(earlier);
-            details.releases.push(ReleaseImpact {
+            object.releases.push(ReleaseImpact {
                 effect: ReleaseEffect::new(kind, (image, name)),
                 place: Some(*place),
                 machine_types: BTreeSet::new(),
@@ -191,7 +191,7 @@ fn add_overrides<'a>(details: &mut ObjectDetails<'a>, children: &[Child<'a>]) {
         }
         let others = overrides.into_iter().map(|(_, expiration, _)| expiration);
         let others = others.filter(|expiration| Some(expiration.date) != dates.new);
-        details.projects.overrides.insert((image, name), others.collect());
+        object.projects.overrides.insert((image, name), others.collect());
     }
 }
 

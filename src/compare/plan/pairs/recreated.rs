@@ -9,7 +9,7 @@ use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::compare::plan::fields::field_edits::list_value_edits;
 use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit};
 use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
 
 /// The old manifests of the edited create-only Shoots, by their new ones.
@@ -49,19 +49,14 @@ impl<'a> RecreatedShoots<'a> {
         pairs
     }
 
-    pub(crate) fn add_edits(
-        &self,
-        objects: &mut [ChangedObject<'a>],
-        details: &mut [ObjectDetails<'_>],
-        settings: &Settings,
-    ) {
-        for (object, details) in objects.iter_mut().zip(details) {
+    pub(crate) fn add_edits(&self, objects: &mut [ChangedObject<'a>], settings: &Settings) {
+        for object in objects {
             if let Some(old) = self.0.get(&object.item.object_id()) {
                 object.state = ChangeState::Changed;
                 let unchecked = list_unchecked_sections(object.item, settings);
                 let edits = list_value_edits(old, object.item).into_iter();
                 // A new Shoot can have any valid setting, so only what was not validated is left.
-                (details.unanalyzed, details.other_edits) = edits.partition(|edit| {
+                (object.unanalyzed, object.other_edits) = edits.partition(|edit| {
                     let is_unchecked = unchecked.iter().any(|section| overlaps(edit, section));
                     edit.values.new.is_some() && (is_unchecked || is_reference(edit))
                 });

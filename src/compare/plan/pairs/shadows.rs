@@ -7,8 +7,8 @@ use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
 use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::compare::plan::ChangeState;
@@ -32,7 +32,7 @@ pub(crate) fn find_newly_shadowed_entries(
     new: RevisionFiles<'_, '_>,
     pairs: &[ObjectPair<'_>],
     settings: &Settings,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let selection = ChildSelection::new(pairs, new);
     if !new.items().any(|item| selection.contains(item)) {
         return Vec::new();
@@ -45,7 +45,7 @@ pub(crate) fn find_newly_shadowed_entries(
         .collect();
     let mut known: HashMap<(ObjectId<'_>, String), usize> = HashMap::new();
     for (child, finding) in old.find_shadowed_entries(sources, &selection, settings) {
-        *known.entry((child.object_id(), finding.into_finding().message)).or_default() += 1;
+        *known.entry((child.object_id(), finding.message)).or_default() += 1;
     }
     let mut findings = new.find_shadowed_entries(sources, &selection, settings);
     findings.retain(|(child, finding)| {
@@ -117,7 +117,7 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
         sources: &Sources,
         selection: &ChildSelection<'_>,
         settings: &Settings,
-    ) -> Vec<(&DecodedObject<'a>, Reported)> {
+    ) -> Vec<(&DecodedObject<'a>, Finding)> {
         let children: Vec<&DecodedObject<'a>> =
             self.items().filter(|item| selection.contains(item)).collect();
         let files: HashSet<FileId> = children.iter().map(|item| item.file).collect();
@@ -148,7 +148,7 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
             let document = (child.file, child.document.index);
             by_document.entry(document).or_default().push(child);
         }
-        let with_child = |finding: Reported| {
+        let with_child = |finding: Finding| {
             let candidates = by_document.get(&(finding.place.file, finding.subject.document))?;
             let child = candidates.iter().find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))

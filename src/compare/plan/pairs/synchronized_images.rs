@@ -4,7 +4,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::uses::required_fields::{field_label, field_location};
 use crate::base::config::risk::RiskKind;
 use crate::compare::impact::{ImpactEntryKind, ShootRisk};
-use crate::compare::plan::results::comparison::UncertainRisks;
+use crate::compare::plan::results::changed::UncertainRisks;
 use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
 
 /// Removes the `risks` that a missing target would cause, if `profile` lacks synchronized images.

@@ -1,7 +1,5 @@
 //! Compares the unchanged children of changed CloudProfiles.
 
-use std::collections::HashMap;
-
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
 use crate::analysis::landscape::DecodedObject;
@@ -19,7 +17,7 @@ use crate::compare::impact::{
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::siblings::SiblingResults;
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject};
 
 /// Fewer equal children than this are not worth a thread.
 const CHILDREN_PER_TASK: usize = 8;
@@ -41,7 +39,7 @@ pub(super) struct Family<'a> {
 }
 
 /// `None` if the change does not affect the child.
-type ChildResult<'a> = Option<(ChangedObject<'a>, ObjectDetails<'a>)>;
+type ChildResult<'a> = Option<ChangedObject<'a>>;
 
 /// Leaves out a child whose parent is missing in a revision.
 pub(super) fn group_by_parent<'a>(
@@ -66,13 +64,8 @@ pub(super) fn group_by_parent<'a>(
 }
 
 impl<'a> Family<'a> {
-    /// Adds the children that the change affects to `objects`, without their
-    /// [`ChangedObject::profiles`].
-    pub(super) fn compare(
-        &'a self,
-        objects: &mut Vec<(ChangedObject<'a>, ObjectDetails<'a>)>,
-        options: CompareOptions,
-    ) {
+    /// Adds the children that the change affects to `objects`.
+    pub(super) fn compare(&'a self, objects: &mut Vec<ChangedObject<'a>>, options: CompareOptions) {
         let compared = visit_merged(
             [&self.snapshots.old, &self.snapshots.new],
             &self.children,
@@ -118,27 +111,11 @@ impl<'a> Family<'a> {
             if !item.is_same_object(first.items.new) {
                 translate_places(&mut impact, first.items.new, item);
             }
-            let mut details = ObjectDetails::from(impact.detach(&self.snapshots.new.text));
-            add_field_edits(&mut details, first.items, Some(profiles.new));
-            let object = ChangedObject::new(item, ChangeState::Same, child.has_namesake);
-            details.has_impact().then_some((object, details))
+            let mut object = ChangedObject::new(item, ChangeState::Same, child.has_namesake);
+            object.set_impact(impact.detach(&self.snapshots.new.text));
+            add_field_edits(&mut object, first.items, Some(profiles.new));
+            object.has_impact().then_some(object)
         })
-    }
-
-    /// Sets [`ChangedObject::profiles`] for the children among `objects`. Each keeps two copies of
-    /// the parent.
-    pub(super) fn add_profiles(&self, objects: &mut [ChangedObject<'a>]) {
-        let children = self.children.iter().map(|(child, _)| child.items);
-        let children: HashMap<_, _> =
-            children.map(|items| (items.new.object_id(), items)).collect();
-        let snapshots = self.snapshots;
-        for object in objects {
-            if let Some(items) = children.get(&object.item.object_id()) {
-                let profiles =
-                    Revisions::from_fn(|side| snapshots[side].keep_effective(items[side]));
-                object.profiles = profiles.transpose().map(|Revisions { old, new }| [old, new]);
-            }
-        }
     }
 }
 

@@ -4,10 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::{self, DocumentContent, ObjectKind};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
@@ -20,7 +19,7 @@ use crate::linter::rules::yaml::{IGNORED_CONTENT, unrendered_template};
 pub(crate) struct UnreadableDocuments {
     pub old: HiddenObjects,
     pub new: HiddenObjects,
-    findings: Vec<Reported>,
+    findings: Vec<Finding>,
     /// Whether each unchanged one may contain a user of a profile.
     with_users: BTreeMap<(FileId, usize), bool>,
 }
@@ -42,7 +41,7 @@ impl UnreadableDocuments {
     }
 
     /// An unchanged document matters only if it may use something that changes.
-    pub(crate) fn into_findings(mut self, needs_users: bool) -> Vec<Reported> {
+    pub(crate) fn into_findings(mut self, needs_users: bool) -> Vec<Finding> {
         self.findings.retain(|finding| {
             let document = (finding.place.file, finding.subject.document);
             let may_use = self.with_users.get(&document);
@@ -56,7 +55,7 @@ impl UnreadableDocuments {
 fn report_templates_once(
     revisions: &ParsedRevisions<'_>,
     unchanged: &BTreeSet<(FileId, usize)>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
     with_users: &mut BTreeMap<(FileId, usize), bool>,
 ) {
     let is_template =
@@ -234,7 +233,7 @@ fn possible_user_documents(
 }
 
 /// Returns the first lint finding for each unreadable document.
-fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Reported> {
+fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Finding> {
     let documents: BTreeSet<(FileId, usize)> = files
         .iter()
         .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)))
@@ -245,9 +244,9 @@ fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Repor
     let mut findings = lint::find_syntax_errors(sources, files.iter().copied());
     findings.extend(lint::find_unknown_kinds(files.iter().copied()));
     let mut seen = HashSet::new();
-    let place = |finding: &Reported| (finding.place.file, finding.place.span.start);
+    let place = |finding: &Finding| (finding.place.file, finding.place.span.start);
     // Prefer errors to warnings.
-    let is_minor = |finding: &Reported| {
+    let is_minor = |finding: &Finding| {
         finding.severity != Severity::Error && finding.rule != IGNORED_CONTENT.name
     };
     findings.stable_sort_by_key(|finding| (is_minor(finding), place(finding)));

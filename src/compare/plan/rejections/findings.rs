@@ -11,8 +11,7 @@ use crate::apply::{
 };
 use crate::base::config::Settings;
 use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{ErrorType, Origin, Severity};
-use crate::base::reported::Reported;
+use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -38,9 +37,9 @@ pub(crate) enum ComparisonExtent {
 
 /// The result of applying a change.
 pub(crate) struct ApplyPrediction<'a> {
-    pub findings: Vec<Reported>,
+    pub findings: Vec<Finding>,
     /// The findings that the change has no part in.
-    pub existing: Vec<Reported>,
+    pub existing: Vec<Finding>,
     pub decisions: Decisions,
     pub drifted_versions: DriftedVersions,
     /// The Shoots for impact analysis.
@@ -129,7 +128,7 @@ fn collect_findings<'a>(
     context: &'a Landscape<'a>,
     sources: &Sources,
     settings: &Settings,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let manifests: Vec<&DecodedObject<'a>> =
         simulation.objects.iter().map(|object| object.request.manifest).collect();
     let documents: HashSet<_> =
@@ -159,10 +158,10 @@ fn collect_findings<'a>(
 
 /// Splits findings into rejections, skipped checks and notes.
 pub(crate) fn partition_findings(
-    findings: Vec<Reported>,
+    findings: Vec<Finding>,
     drifted_versions: &DriftedVersions,
-) -> (Vec<Reported>, Diagnostics) {
-    let has_role = |finding: &Reported, role| rules::role(finding.rule) == Some(role);
+) -> (Vec<Finding>, Diagnostics) {
+    let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
     let (unchecked, checked): (Vec<_>, Vec<_>) = findings.into_iter().partition(|finding| {
         has_role(finding, RuleRole::Unchecked) && !lint::decisions::is_rejection(finding)
     });
@@ -171,7 +170,7 @@ pub(crate) fn partition_findings(
     // Rejections that require a change to another object come first. If the object lacks a
     // required value, they come last, because they may only follow from that.
     let required = rejections.iter().filter(|error| error.error_type == Some(ErrorType::Required));
-    let incomplete: HashSet<_> = required.map(|error| error.subject_id()).collect();
+    let incomplete: HashSet<_> = required.map(crate::base::finding::Finding::subject_id).collect();
     rejections.stable_sort_by_key(|finding| {
         let is_about_users =
             finding.origin == Origin::Admission && has_role(finding, RuleRole::Change);
@@ -180,7 +179,7 @@ pub(crate) fn partition_findings(
             !is_about_users,
         )
     });
-    let classify = |finding: Reported| {
+    let classify = |finding: Finding| {
         let kind = match drifted_versions.get(&finding) {
             Some(drift) => DiagnosticKind::SideEffect(drift),
             None => rules::find_diagnostic_kind(finding.rule),

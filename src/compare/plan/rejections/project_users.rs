@@ -7,19 +7,18 @@ use std::collections::HashSet;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
-use crate::compare::impact::{AffectedPool, Change, ImpactEntry, ImpactEntryKind, ImpactKind};
+use crate::compare::impact::{AffectedPool, Impact, ImpactEntry, ImpactEntryKind, ImpactKind};
+use crate::compare::plan::ChangedObject;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{ChangedObject, ObjectDetails};
 use crate::linter::rules::change::removed_in_use;
 
 pub(crate) fn add_project_users<'a>(
-    objects: &[ChangedObject<'a>],
-    details: &mut [ObjectDetails<'a>],
+    objects: &mut [ChangedObject<'a>],
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
-    errors: &[Reported],
+    errors: &[Finding],
 ) {
     let rejections: Vec<_> =
         errors.iter().filter(|error| error.rule == removed_in_use::RULE.name).collect();
@@ -51,7 +50,7 @@ pub(crate) fn add_project_users<'a>(
             &versions,
             now,
         );
-        for change in &mut details[position].changes {
+        for change in &mut objects[position].impacts {
             if change.kind() == ImpactKind::Removed || change.is_removed() {
                 add_users(change, &conflicts);
             }
@@ -65,7 +64,7 @@ fn find_old<'a>(pairs: &[ObjectPair<'a>], profile: &'a DecodedObject<'a>) -> &'a
     pair.and_then(|pair| pair.old).unwrap_or(profile)
 }
 
-fn add_users<'a>(removal: &mut Change<'a>, conflicts: &[UsageConflict<'a>]) {
+fn add_users<'a>(removal: &mut Impact<'a>, conflicts: &[UsageConflict<'a>]) {
     let Some(entry) = &removal.entry else { return };
     let mut known: HashSet<_> =
         removal.pools.iter().map(|pool| (pool.namespace, pool.shoot, pool.pool)).collect();

@@ -5,13 +5,12 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, Severity};
 use crate::base::model::path::{FieldPath, element};
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Span};
 use crate::compare::impact::{ChangeValue, ImpactKind};
 use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::linter::rules::change::{field_conflict, removed_in_use, version_drift};
 use crate::linter::rules::lifecycle::disabled_gate;
 use crate::linter::rules::lifecycle::several_supported;
@@ -21,10 +20,10 @@ use crate::linter::rules::provider::unmapped_version;
 use crate::linter::rules::{self, RuleRole};
 
 /// Drops identical findings, and the errors of worker pools that only inherit a rejected version.
-pub(crate) fn fold_repeated_errors(findings: &mut Vec<Reported>, manifests: &[&DecodedObject<'_>]) {
+pub(crate) fn fold_repeated_errors(findings: &mut Vec<Finding>, manifests: &[&DecodedObject<'_>]) {
     let manifests: HashMap<_, _> =
         manifests.iter().map(|manifest| (manifest.subject_id(), *manifest)).collect();
-    let relative_field = |finding: &Reported| {
+    let relative_field = |finding: &Finding| {
         let manifest = *manifests.get(&finding.subject_id())?;
         let field = FieldPath::of(finding.field.below(&manifest.object.prefix)?);
         (finding.severity == Severity::Error).then_some((manifest, field))
@@ -34,7 +33,7 @@ pub(crate) fn fold_repeated_errors(findings: &mut Vec<Reported>, manifests: &[&D
         .filter(|finding| {
             relative_field(finding).is_some_and(|(_, field)| field == "spec.kubernetes.version")
         })
-        .map(|finding| finding.subject_id())
+        .map(crate::base::finding::Finding::subject_id)
         .collect();
     let mut seen = HashSet::new();
     findings.retain(|finding| {
@@ -59,8 +58,8 @@ fn inherits_version(shoot: &DecodedObject<'_>, field: &FieldPath) -> bool {
 }
 
 /// Merges the warning about a drifted version into the rejection that it causes.
-pub(crate) fn merge_drift_warnings(findings: &mut Vec<Reported>) {
-    let is_error = |finding: &Reported| finding.severity == Severity::Error;
+pub(crate) fn merge_drift_warnings(findings: &mut Vec<Finding>) {
+    let is_error = |finding: &Finding| finding.severity == Severity::Error;
     let errors = findings.iter().filter(|finding| is_error(finding));
     let rejected: HashSet<_> = errors.map(|error| error.place).collect();
     let drifts: HashMap<_, _> = findings
@@ -105,7 +104,7 @@ enum MistakeScope {
 }
 
 impl MistakeKey {
-    fn new(error: &Reported) -> Option<Self> {
+    fn new(error: &Finding) -> Option<Self> {
         let scope = match error.rule {
             rule if rule == disabled_gate::RULE.name => MistakeScope::Object,
             rule if rule == several_supported::RULE.name => MistakeScope::MinorVersion {
@@ -131,7 +130,7 @@ impl MistakeKey {
 
 /// Keeps the first error of a mistake that affects several list entries, unless `others` has one.
 /// The locations must have been traced to their sources.
-pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Reported>, others: &[Reported]) {
+pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]) {
     let reported: HashSet<_> = others.iter().filter_map(MistakeKey::new).collect();
     let mut fields: HashMap<MistakeKey, HashSet<FieldPath>> = HashMap::new();
     errors.retain(|error| {
@@ -161,24 +160,20 @@ pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Reported>, others: &[Reporte
 }
 
 /// No Shoot is updated to an image version that the profile is rejected for.
-pub(crate) fn drop_risks_of_rejected_images(
-    objects: &[ChangedObject<'_>],
-    details: &mut [ObjectDetails<'_>],
-    errors: &[Reported],
-) {
+pub(crate) fn drop_risks_of_rejected_images(objects: &mut [ChangedObject<'_>], errors: &[Finding]) {
     let missing_images =
         [missing_artifact::RULE.name, unmapped_flavor::RULE.name, unmapped_version::RULE.name];
     let errors = errors.iter().filter(|error| missing_images.contains(&error.rule));
     let errors: Vec<_> = errors.collect();
-    for (object, details) in objects.iter().zip(details) {
+    for object in objects {
         let object_errors = errors.iter().filter(|error| object.item.is_meant_by(error));
         let rejected: HashSet<_> =
             object_errors.filter_map(|error| find_image_version(object.item, error)).collect();
-        details.risks.retain(|risk| {
+        object.risks.retain(|risk| {
             risk.kind != RiskKind::NoArtifact
                 || !risk.entries.iter().any(|entry| rejected.contains(&(entry.of, &*entry.name)))
         });
-        details.changes.retain(|change| match (&change.entry, &change.after) {
+        object.impacts.retain(|change| match (&change.entry, &change.after) {
             (Some(from), Some(ChangeValue::Target(to))) if change.what.missing().is_some() => {
                 !rejected.contains(&(from.of, to.as_str()))
             }
@@ -191,48 +186,43 @@ pub(crate) fn drop_risks_of_rejected_images(
 /// of its override, without the parent's entry, is no effect of the change.
 pub(crate) fn drop_effects_of_rejected_removals<'a>(
     objects: &mut Vec<ChangedObject<'a>>,
-    details: &mut Vec<ObjectDetails<'_>>,
     revisions: &ComparedRevisions<'a>,
-    errors: &[Reported],
+    errors: &[Finding],
 ) {
-    for (position, parent) in objects.iter().enumerate() {
-        let is_rejected = errors
-            .iter()
-            .any(|error| error.rule == removed_in_use::RULE.name && parent.item.is_meant_by(error));
-        if !is_rejected {
-            continue;
-        }
-        let mut removed = HashSet::new();
-        for change in &details[position].changes {
-            if change.kind() == ImpactKind::Removed || change.what.is_removed() {
-                removed.extend(change.images.iter().copied());
-            }
-        }
-        for (child, details) in objects.iter().zip(&mut *details) {
+    let is_rejected = |parent: &&ChangedObject<'_>| {
+        let mut errors = errors.iter();
+        errors
+            .any(|error| error.rule == removed_in_use::RULE.name && parent.item.is_meant_by(error))
+    };
+    let parents = objects.iter().filter(is_rejected);
+    let removals: Vec<_> =
+        parents.map(|parent| (parent.item, list_removed_images(parent))).collect();
+    for (parent, removed) in removals {
+        for child in objects.iter_mut().filter(|child| child.state == ChangeState::Same) {
             let profile = revisions.referenced_profile(child.item);
-            if child.state == ChangeState::Same
-                && profile.is_some_and(|profile| profile.is_same_object(parent.item))
-            {
-                details.changes.retain(|change| {
-                    change.images.is_empty()
-                        || change.images.iter().any(|version| !removed.contains(version))
+            if profile.is_some_and(|profile| profile.is_same_object(parent)) {
+                child.impacts.retain(|impact| {
+                    impact.images.is_empty()
+                        || impact.images.iter().any(|version| !removed.contains(version))
                 });
             }
         }
     }
     // An unchanged object is listed only for its impacts.
-    for position in (0..objects.len()).rev() {
-        if objects[position].state == ChangeState::Same && !details[position].has_impact() {
-            objects.remove(position);
-            details.remove(position);
-        }
-    }
+    objects.retain(|object| object.state != ChangeState::Same || object.has_impact());
+}
+
+fn list_removed_images<'a>(profile: &ChangedObject<'a>) -> HashSet<(&'a str, &'a str)> {
+    let impacts = profile.impacts.iter();
+    let removals =
+        impacts.filter(|impact| impact.kind() == ImpactKind::Removed || impact.is_removed());
+    removals.flat_map(|impact| impact.images.iter().copied()).collect()
 }
 
 /// The image name and version that an error is about.
 fn find_image_version<'a>(
     profile: &DecodedObject<'a>,
-    error: &Reported,
+    error: &Finding,
 ) -> Option<(&'a str, &'a str)> {
     let field = FieldPath::of(error.field.below(&profile.object.prefix)?);
     let spec = profile.cursor().field("spec");

@@ -3,7 +3,15 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::object::ObjectKind;
-use crate::compare::impact::{Change, Impact, ImpactEntryKind, ImpactKind};
+use crate::base::revisions::Revisions;
+use crate::base::source::Place;
+use crate::compare::impact::{
+    FlavorEdit, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileLoss,
+    ProfileOutline, ReleaseImpact, ShootRisk, ShootUpdate,
+};
+use crate::compare::plan::results::edited_value::FieldEdit;
+use crate::compare::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
+use crate::compare::plan::{OpenQuestion, ProjectEffects, ShootHazards};
 
 /// How a change affects an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,12 +31,13 @@ pub enum ChangeState {
 
 /// An added, removed or modified object, with its impacts.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct ChangedObject<'a> {
     /// The new object, or the old one if it is removed.
     pub item: &'a DecodedObject<'a>,
     /// How the object changes.
     pub state: ChangeState,
-    /// The old and the new effective profile, for a profile that is in both revisions.
+    /// The old and the new effective profile, for a CloudProfile that is in both revisions.
     pub profiles: Option<[&'a EffectiveProfile<'a>; 2]>,
     /// Whether another object in the input has the same kind and name.
     pub has_namesake: bool,
@@ -42,6 +51,45 @@ pub struct ChangedObject<'a> {
     pub not_judged: Vec<String>,
     /// The effects on Shoots.
     pub impacts: Vec<Impact<'a>>,
+    /// The harm that the change of this object does to Shoots.
+    pub(crate) risks: Vec<ShootRisk<'a>>,
+    /// The maintenance updates that the change of this object schedules.
+    pub(crate) updates: Vec<ShootUpdate<'a>>,
+    /// The other effects of the versions that the change releases, which no risk or update states.
+    pub(crate) releases: Vec<ReleaseImpact<'a>>,
+    /// What machine types lose, including those of unchanged children. Each rules out a green verdict.
+    pub(crate) losses: Vec<ProfileLoss<'a>>,
+    /// The new revision, for a profile that is in both.
+    pub(crate) profile: Option<ProfileOutline>,
+    /// Set for an edited CloudProfile.
+    pub(crate) projects: ProjectEffects<'a>,
+    /// The old revision of the object.
+    pub(crate) previous: Option<&'a DecodedObject<'a>>,
+    /// Set for an added or edited NamespacedCloudProfile. See [`Self::with_profiles`].
+    pub(crate) child: Option<&'a dyn MergeOnDemand>,
+    /// The names of the flavors in the edits of `capabilityFlavors`.
+    pub(crate) flavor_edits: Vec<FlavorEdit<'a>>,
+    pub(crate) uncertain_risks: Vec<UncertainRisks<'a>>,
+    /// The edited fields whose effect is not analyzed.
+    pub(crate) unanalyzed: Vec<FieldEdit>,
+    /// The other edited fields that neither a change nor the node plan describes.
+    pub(crate) other_edits: Vec<FieldEdit>,
+    /// Set for an accepted update of a Shoot.
+    pub(crate) hazards: Option<ShootHazards<'a>>,
+    /// Whether the node plan has an entry for the modification of this object.
+    pub(crate) affects_nodes: bool,
+    /// Whether it is an edited profile, and the input has no Shoots from its landscape.
+    pub(crate) lacks_shoots: bool,
+    /// The source line of the object's name, if that is in rendered text.
+    pub(crate) origin: Option<Place>,
+}
+
+/// Harm that depends on something unknown, such as the missing NamespacedCloudProfile of a Shoot.
+#[derive(Debug)]
+pub(crate) struct UncertainRisks<'a> {
+    pub risks: Vec<ShootRisk<'a>>,
+    /// Stays open unless the policy accepts the risks.
+    pub question: OpenQuestion,
 }
 
 impl<'a> ChangedObject<'a> {
@@ -57,7 +105,72 @@ impl<'a> ChangedObject<'a> {
             lacks_flavors: false,
             not_judged: Vec::new(),
             impacts: Vec::new(),
+            risks: Vec::new(),
+            updates: Vec::new(),
+            releases: Vec::new(),
+            losses: Vec::new(),
+            profile: None,
+            projects: ProjectEffects::default(),
+            previous: None,
+            child: None,
+            flavor_edits: Vec::new(),
+            uncertain_risks: Vec::new(),
+            unanalyzed: Vec::new(),
+            other_edits: Vec::new(),
+            hazards: None,
+            affects_nodes: false,
+            lacks_shoots: false,
+            origin: None,
         }
+    }
+
+    pub(crate) fn set_impact(&mut self, impact: ObjectImpact<'a>) {
+        self.impacts = impact.changes;
+        self.profile = impact.profile;
+        self.risks = impact.risks;
+        self.updates = impact.updates;
+        self.releases = impact.releases;
+        self.losses = impact.losses;
+        self.flavor_edits = impact.flavor_edits;
+    }
+
+    /// The location of the object's name in a source file.
+    pub(crate) fn place(&self) -> Place {
+        self.origin.unwrap_or_else(|| self.item.name_at())
+    }
+
+    pub(crate) fn is_shoot(&self) -> bool {
+        self.item.object.kind == ObjectKind::Shoot
+    }
+
+    /// Whether `machineCapabilities` gains or loses something, which explains edits all over a profile.
+    pub(crate) fn redefines_capabilities(&self) -> bool {
+        self.impacts.iter().any(|change| {
+            change.kind() == ImpactKind::Vocabulary
+                && change.causes != [ImpactCause::ReorderedVocabulary]
+        })
+    }
+
+    pub(crate) fn has_impact(&self) -> bool {
+        !(self.impacts.is_empty()
+            && self.risks.is_empty()
+            && self.updates.is_empty()
+            && self.losses.is_empty()
+            && self.releases.is_empty())
+    }
+
+    /// Calls `visit` with the effective profiles. A child is merged again for each call.
+    pub(crate) fn with_profiles<R>(
+        &self,
+        visit: impl FnOnce(MergedProfiles<'_>) -> Option<R>,
+    ) -> Option<R> {
+        if let Some([old, new]) = self.profiles {
+            return visit(Revisions::new(Some(old), Some(new)));
+        }
+        let mut visit = Some(visit);
+        let mut result = None;
+        self.child?.merge(&mut |profiles| result = visit.take().and_then(|visit| visit(profiles)));
+        result
     }
 }
 
@@ -73,20 +186,20 @@ pub struct DanglingReferences<'a> {
 impl<'a> DanglingReferences<'a> {
     /// Whether nothing references the profile.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.shoots.is_empty() && self.children.is_empty()
     }
 
     /// The Shoots, then the NamespacedCloudProfiles.
-    pub fn all(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         self.shoots.iter().chain(&self.children).copied()
     }
 }
 
 impl ChangedObject<'_> {
     /// Whether the verdict or the impacts may depend on the objects that use this profile.
-    pub(crate) fn may_affect_users(&self, changes: &[Change<'_>]) -> bool {
-        let may_affect = |change: &Change<'_>| match change.kind() {
+    pub(crate) fn may_affect_users(&self) -> bool {
+        let may_affect = |change: &Impact<'_>| match change.kind() {
             // No node runs an image that does not boot.
             _ if change.is_repair => false,
             ImpactKind::Impossible
@@ -101,7 +214,7 @@ impl ChangedObject<'_> {
             _ => false,
         };
         self.item.object.kind != ObjectKind::Shoot
-            && (self.state == ChangeState::Removed || changes.iter().any(may_affect))
+            && (self.state == ChangeState::Removed || self.impacts.iter().any(may_affect))
     }
 
     /// Whether the profile is removed while it is still referenced.

@@ -1,27 +1,25 @@
 //! The findings of a comparison that are not rejections, with what each means for the verdict.
-//!
-//! The released [`Finding`] has no room for that, so the lists in a `Diff` are copies of these.
 
 use crate::base::coverage::{CoverageGap, GapCode};
 use crate::base::diagnostic::{DiagnosticKind, SideEffect};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Diagnostic {
-    pub finding: Reported,
+    pub finding: Finding,
     pub kind: DiagnosticKind,
 }
 
 impl Diagnostic {
-    pub(crate) fn gap(gap: CoverageGap, finding: Reported) -> Self {
+    pub(crate) fn gap(gap: CoverageGap, finding: Finding) -> Self {
         Self { finding, kind: DiagnosticKind::Gap(gap) }
     }
 
-    pub(crate) fn remark(finding: Reported) -> Self {
+    pub(crate) fn remark(finding: Finding) -> Self {
         Self { finding, kind: DiagnosticKind::Remark }
     }
 
-    pub(crate) fn with_code(code: GapCode, finding: Reported) -> Self {
+    pub(crate) fn with_code(code: GapCode, finding: Finding) -> Self {
         Self { finding, kind: code.gap.map_or(DiagnosticKind::Remark, DiagnosticKind::Gap) }
     }
 
@@ -47,7 +45,7 @@ impl Diagnostics {
         self.notes.extend(other.notes);
     }
 
-    pub(crate) fn list_notes(&self, gap: CoverageGap) -> impl Iterator<Item = &Reported> {
+    pub(crate) fn list_notes(&self, gap: CoverageGap) -> impl Iterator<Item = &Finding> {
         self.notes.iter().filter(move |note| note.is_gap(gap)).map(|note| &note.finding)
     }
 

@@ -27,18 +27,6 @@ pub(crate) struct FieldEdit {
 }
 
 impl FieldEdit {
-    /// Creates an edit whose values are not known.
-    pub(crate) fn without_values(path: &str, place: Place) -> Self {
-        Self {
-            section: path.to_owned(),
-            path: EditPath::new(path),
-            place,
-            values: Revisions::default(),
-            context: ValueContext::default(),
-            is_unknown_field: false,
-        }
-    }
-
     pub(crate) fn report_values(&self) -> Revisions<Option<ManifestValue>> {
         let keys = self.path.list_fields();
         self.values

@@ -7,7 +7,6 @@ pub(super) mod edited_value;
 pub(super) mod harms;
 pub(crate) mod merged_profiles;
 pub(super) mod nodes;
-pub(super) mod outcome;
+pub(super) mod parsed_revisions;
 pub(super) mod question;
-pub(super) mod released;
 pub(super) mod rendering;

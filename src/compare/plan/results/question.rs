@@ -82,7 +82,7 @@ impl OpenQuestion {
 
     /// Whether all affected objects are in the same file.
     #[must_use]
-    pub fn is_in_one_file(&self) -> bool {
+    pub(crate) fn is_in_one_file(&self) -> bool {
         self.places.windows(2).all(|pair| pair[0].file == pair[1].file)
     }
 }

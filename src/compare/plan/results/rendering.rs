@@ -5,10 +5,9 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::{CoverageGap, UNRENDERED};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, GapEffect, HelmFeature, Place, Sources};
 use crate::compare::impact::ImpactKind;
-use crate::compare::plan::ObjectDetails;
+use crate::compare::plan::ChangedObject;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
 
 /// More unchanged files than this share one note, because every pull request repeats them.
@@ -31,7 +30,7 @@ fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnost
 
 /// Returns the unrendered patch that may add the entry for which a Shoot is rejected.
 pub(in crate::compare) fn find_unapplied_patch(
-    rejection: &Reported,
+    rejection: &Finding,
     sources: &Sources,
 ) -> Option<FileId> {
     if rejection.origin != Origin::Admission || rejection.subject.kind() != "Shoot" {
@@ -44,7 +43,7 @@ pub(in crate::compare) fn find_unapplied_patch(
 }
 
 /// Helm never sends a hook as an update, and a value may be missing only because `lookup` found nothing.
-fn doubt_helm_rejection(finding: &Reported, sources: &Sources) -> Option<Diagnostic> {
+fn doubt_helm_rejection(finding: &Finding, sources: &Sources) -> Option<Diagnostic> {
     let source = sources.get(finding.place.file);
     let feature = source.helm_feature.as_ref()?.feature;
     let is_missing = finding.error_type == Some(ErrorType::Required)
@@ -61,24 +60,21 @@ fn doubt_helm_rejection(finding: &Reported, sources: &Sources) -> Option<Diagnos
     };
     let finding = finding.clone().with_message(message);
     let code = feature.code();
-    Some(Diagnostic::with_code(
-        code,
-        finding.map(|base| Finding { rule: code.name, error_type: None, ..base }),
-    ))
+    Some(Diagnostic::with_code(code, Finding { rule: code.name, error_type: None, ..finding }))
 }
 
 /// Reports the files that were not rendered or read, and traces rendered locations to their
 /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
 pub(in crate::compare::plan) fn account_for_rendering(
-    rejections: &mut Vec<Reported>,
-    unreadable: &mut [Reported],
+    rejections: &mut Vec<Finding>,
+    unreadable: &mut [Finding],
     diagnostics: &mut Diagnostics,
-    details: &[ObjectDetails<'_>],
+    objects: &[ChangedObject<'_>],
     sources: &Sources,
     affects_users: bool,
 ) {
-    let profiles = details.iter().filter(|details| details.profile.is_some());
-    let mut changes = profiles.flat_map(|details| &details.changes);
+    let profiles = objects.iter().filter(|object| object.profile.is_some());
+    let mut changes = profiles.flat_map(|object| &object.impacts);
     let may_harm_users = changes.any(|change| {
         matches!(
             change.kind(),
@@ -91,17 +87,16 @@ pub(in crate::compare::plan) fn account_for_rendering(
     let mut ignored = Vec::new();
     for gap in &sources.gaps {
         let place = Place { file: gap.file, span: sources.get(gap.file).line_span(gap.line - 1) };
-        let mut finding = Reported::without_rule(
-            gap.code.name,
-            Severity::Warning,
-            Origin::Input,
-            place,
-            Message { text: gap.message.clone(), summary: gap.summary.clone() },
-        )
-        .map(|base| Finding {
+        let mut finding = Finding {
             help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
-            ..base
-        });
+            ..Finding::without_rule(
+                gap.code.name,
+                Severity::Warning,
+                Origin::Input,
+                place,
+                Message { text: gap.message.clone(), summary: gap.summary.clone() },
+            )
+        };
         let kind = gap.code.gap.unwrap_or(CoverageGap::UnreadFile);
         match gap.effect {
             GapEffect::Blocking => diagnostics.unknown.push(Diagnostic::gap(kind, finding)),
@@ -125,7 +120,7 @@ pub(in crate::compare::plan) fn account_for_rendering(
             .prepend(&format!("{}: ", sources.place_of(finding.place)))
             .explain("This error may disappear once the Kustomize patches are applied");
         let finding = finding.with_message(message);
-        finding.map(|base| Finding { rule: UNRENDERED.name, help: None, error_type: None, ..base })
+        Finding { rule: UNRENDERED.name, help: None, error_type: None, ..finding }
     });
     diagnostics
         .unknown

@@ -8,7 +8,6 @@ use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
 use crate::base::coverage::UNIT_CHANGED;
 use crate::base::finding::Finding;
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
@@ -117,7 +116,7 @@ pub(in crate::compare::plan) fn find_endangered_shoots<'a>(
 }
 
 /// Reports the deletions whose outcome is not known, and the objects that are applied again.
-pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits) -> Vec<Reported> {
+pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits) -> Vec<Finding> {
     let mut notes = Vec::new();
     let deleted = list_handovers(units).into_iter().filter_map(|handover| {
         let forms = index.get(&handover.from.member.key)?;
@@ -140,10 +139,10 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
             message += ". A Shoot is deleted only if the stored one has the deletion confirmation";
         }
         let unit = handover.to.unwrap_or(handover.from.unit);
-        notes.push(report(UNIT_CHANGED, first, unit, message).map(|base| Finding {
+        notes.push(Finding {
             help: Some("turn off its pruning and deletion in an earlier change".to_owned()),
-            ..base
-        }));
+            ..report(UNIT_CHANGED, first, unit, message)
+        });
     }
     let resumed = units.new.memberships().filter_map(|found| {
         let key = &found.member.key;
@@ -162,10 +161,10 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
         ))
         .explain("The edits that it skipped until now were not checked");
         let help = "to check them, run `cpcap lint --render --live`";
-        notes.push(
-            report(UNIT_CHANGED, first, unit, message)
-                .map(|base| Finding { help: Some(help.to_owned()), ..base }),
-        );
+        notes.push(Finding {
+            help: Some(help.to_owned()),
+            ..report(UNIT_CHANGED, first, unit, message)
+        });
     }
     notes
 }

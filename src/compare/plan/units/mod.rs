@@ -22,7 +22,6 @@ use crate::base::deployment::OwnedObjectKey;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
@@ -165,7 +164,7 @@ impl<'a> UnitEffects<'a> {
         effects
     }
 
-    fn add_notes(&mut self, code: GapCode, notes: impl IntoIterator<Item = Reported>) {
+    fn add_notes(&mut self, code: GapCode, notes: impl IntoIterator<Item = Finding>) {
         self.notes.extend(notes.into_iter().map(|note| Diagnostic::with_code(code, note)));
     }
 
@@ -329,12 +328,17 @@ fn report(
     item: &DecodedObject<'_>,
     unit: &ApplyUnit,
     message: impl Into<Message>,
-) -> Reported {
+) -> Finding {
     let label = |place| Label { place, text: format!("the {}", unit.id.kind) };
-    Reported::without_rule(code.name, Severity::Warning, Origin::Change, item.name_at(), message)
-        .map(|base| Finding {
-            subject: Arc::clone(item.subject()),
-            related: unit.definition.into_iter().map(label).collect(),
-            ..base
-        })
+    Finding {
+        subject: Arc::clone(item.subject()),
+        related: unit.definition.into_iter().map(label).collect(),
+        ..Finding::without_rule(
+            code.name,
+            Severity::Warning,
+            Origin::Change,
+            item.name_at(),
+            message,
+        )
+    }
 }

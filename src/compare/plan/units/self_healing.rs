@@ -3,8 +3,8 @@
 use super::ObjectIndex;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::KeptFields;
+use crate::base::finding::Finding;
 use crate::base::model::shoot::Shoot;
-use crate::base::reported::Reported;
 use crate::base::source::units::{LandscapeUnits, Membership};
 use crate::gardener::apply::{ShootVersions, VersionField};
 use crate::gardener::maintenance::Cluster;
@@ -14,7 +14,7 @@ use crate::linter::rules::change::version_drift;
 pub(super) fn report_pinned_versions(
     index: &ObjectIndex<'_, '_>,
     units: &LandscapeUnits,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut notes = Vec::new();
     let Some(old_units) = &units.old else {
         return notes;

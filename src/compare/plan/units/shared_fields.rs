@@ -4,7 +4,7 @@ use super::{MAX_LISTED, ObjectForms, ObjectIndex, UnitEffects};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_truncated, quoted, quoted_short_list};
 use crate::base::coverage::{NOT_APPLIED, PARTLY_REMOVED};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
@@ -52,7 +52,7 @@ impl<'a> UnitEffects<'a> {
 }
 
 /// The removals have the same manager.
-fn report_ignored(object: &DecodedObject<'_>, removals: &[SharedRemoval<'_>]) -> Reported {
+fn report_ignored(object: &DecodedObject<'_>, removals: &[SharedRemoval<'_>]) -> Finding {
     let fields = removals.iter().map(|removal| quoted(&removal.label));
     let message = format!(
         "the field manager {} also owns {}, so the removal has no effect",
@@ -64,7 +64,7 @@ fn report_ignored(object: &DecodedObject<'_>, removals: &[SharedRemoval<'_>]) ->
     report_gap(NOT_APPLIED.name, object, message, help)
 }
 
-fn report_partial(object: &DecodedObject<'_>, removal: &SharedRemoval<'_>) -> Reported {
+fn report_partial(object: &DecodedObject<'_>, removal: &SharedRemoval<'_>) -> Finding {
     let message = format!(
         "the field manager {} also owns {}, so the apply removes only {} from it",
         quoted(removal.manager),

@@ -3,7 +3,7 @@
 use super::{ObjectIndex, RevisionObjects};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::NOT_APPLIED;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::base::source::units::RevisionUnits;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
@@ -14,7 +14,7 @@ pub(super) fn report_added_shoots(
     objects: &RevisionObjects<'_>,
     index: &ObjectIndex<'_, '_>,
     sources: &Sources,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let is_shoot = |item: &DecodedObject<'_>| item.is_shoot() && !item.is_stored_state(sources);
     let deploys = |units: &RevisionUnits, item: &DecodedObject<'_>| {
         units.find(&item.object.owned_key()).is_some()

@@ -6,8 +6,8 @@ use super::{MAX_LISTED, ObjectForms, ObjectIndex, report};
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::apply::KeptFields;
 use crate::base::coverage::NOT_APPLIED;
+use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::source::units::{LandscapeUnits, UnitMember};
 use crate::gardener::apply::FieldOverlay;
 
@@ -15,7 +15,7 @@ use crate::gardener::apply::FieldOverlay;
 pub(super) fn report_waiting_edits(
     index: &ObjectIndex<'_, '_>,
     units: &LandscapeUnits,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     if units.new.memberships().all(|found| found.member.unwatched_fields.is_empty()) {
         return Vec::new();
     }

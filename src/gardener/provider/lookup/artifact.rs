@@ -44,7 +44,7 @@ pub enum NoArtifact {
 
 impl NoArtifact {
     /// All values that [`NoArtifact::code`] can return.
-    pub const CODES: [&str; 9] = [
+    pub(crate) const CODES: [&str; 9] = [
         "unknownMachineType",
         "noImage",
         "noVersion",
@@ -58,7 +58,7 @@ impl NoArtifact {
 
     /// Returns a stable identifier for the error.
     #[must_use]
-    pub fn code(&self) -> &'static str {
+    pub(crate) fn code(&self) -> &'static str {
         match self {
             Self::UnknownMachineType => "unknownMachineType",
             Self::Absent(AbsentEntry::Image) => "noImage",
@@ -74,7 +74,7 @@ impl NoArtifact {
 
     /// Returns the span of the offending `providerConfig` entry, if there is one.
     #[must_use]
-    pub fn place(&self) -> Option<Span> {
+    pub(crate) fn place(&self) -> Option<Span> {
         match self {
             Self::Incompatible { flavors } => flavors.first().map(|(span, _)| *span),
             Self::Ambiguous(flavors) => flavors.first().copied(),
@@ -108,14 +108,14 @@ pub struct MissingArtifact {
 
 impl MissingArtifact {
     #[must_use]
-    pub fn new(why: NoArtifact, provider: &'static Provider) -> Self {
+    pub(crate) fn new(why: NoArtifact, provider: &'static Provider) -> Self {
         let webhook = provider.lookup.rejects(&why).then_some(provider.name);
         Self { why, webhook }
     }
 
     /// Whether the image is definitely unavailable.
     #[must_use]
-    pub fn is_certain(&self) -> bool {
+    pub(crate) fn is_certain(&self) -> bool {
         self.why != NoArtifact::Elsewhere
     }
 }

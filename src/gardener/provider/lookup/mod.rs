@@ -26,16 +26,16 @@ use crate::gardener::capability::{
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{ProviderImages, ProviderVersion};
 
-pub use crate::gardener::provider::candidate::{
+pub(crate) use crate::gardener::provider::candidate::{
     FlavorCandidate, by_architecture, flavors, legacy_format,
 };
 
-pub use artifact::{AbsentEntry, Artifact, MissingArtifact, NoArtifact};
-pub use offers::{EquivalentRegions, InRegions, RegionalArtifacts};
-pub use strategy::{
-    ARCHITECTURE_ONLY, ArtifactLookup, EntrySelection, FindAmongEntries, FindInEntry,
-    LookupStrategy,
-};
+pub use artifact::AbsentEntry;
+pub use artifact::Artifact;
+pub(crate) use artifact::MissingArtifact;
+pub use artifact::NoArtifact;
+pub(crate) use offers::{EquivalentRegions, InRegions, RegionalArtifacts};
+pub(crate) use strategy::{ArtifactLookup, EntrySelection, FindInEntry, LookupStrategy};
 
 /// The entries of one `providerConfig` image by version, in source order.
 type EntriesByVersion<'a, 't> = BTreeMap<&'t str, Vec<&'a ProviderVersion<'t>>>;
@@ -103,37 +103,37 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     #[must_use]
-    pub fn core(&self) -> &'a CloudProfile<'t> {
+    pub(crate) fn core(&self) -> &'a CloudProfile<'t> {
         self.core
     }
 
     /// Returns the profile's capability definitions, or the provider's defaults for a legacy
     /// profile.
     #[must_use]
-    pub fn vocabulary(&self) -> &Vocabulary<'t> {
+    pub(crate) fn vocabulary(&self) -> &Vocabulary<'t> {
         &self.vocabulary
     }
 
     #[must_use]
-    pub fn row(&self, candidate: &FlavorCandidate<'_, 't>) -> CapabilityRow<'t> {
+    pub(crate) fn row(&self, candidate: &FlavorCandidate<'_, 't>) -> CapabilityRow<'t> {
         self.layout.row(&candidate.capabilities)
     }
 
     #[must_use]
-    pub fn provider(&self) -> &'static Provider {
+    pub(crate) fn provider(&self) -> &'static Provider {
         self.provider
     }
 
     /// Applies a worker pool's requirements to subsequent lookups.
     #[must_use]
-    pub fn for_worker(mut self, demand: WorkerRequirements) -> Self {
+    pub(crate) fn for_worker(mut self, demand: WorkerRequirements) -> Self {
         self.requirements = Some(demand);
         self
     }
 
     /// Switches to bastion lookups, which ignore the architecture of the resolved image.
     #[must_use]
-    pub fn for_bastion(mut self) -> Self {
+    pub(crate) fn for_bastion(mut self) -> Self {
         self.is_for_bastion = true;
         self
     }
@@ -141,19 +141,19 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Whether the provider uses flavor selection. If not, [`Self::lookup_without_flavors`] gives
     /// the result.
     #[must_use]
-    pub fn is_by_flavor(&self) -> bool {
+    pub(crate) fn is_by_flavor(&self) -> bool {
         self.provider.lookup.is_by_flavor()
     }
 
     /// Whether image references are regional.
     #[must_use]
-    pub fn is_regional(&self) -> bool {
+    pub(crate) fn is_regional(&self) -> bool {
         self.provider.fields.in_region.is_some()
     }
 
     /// Whether image references are independent of the machine type.
     #[must_use]
-    pub fn is_direct(&self) -> bool {
+    pub(crate) fn is_direct(&self) -> bool {
         self.direct_lookup().is_some()
     }
 
@@ -165,7 +165,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ///
     /// # Errors
     /// Fails if `providerConfig` has no matching entry.
-    pub fn candidates(
+    pub(crate) fn candidates(
         &self,
         image: &str,
         version: &str,
@@ -218,7 +218,12 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Whether a version's flavors are known to be distinct in every region. This cannot be
     /// determined if legacy entries are involved.
     #[must_use]
-    pub fn all_differ(&self, image: &str, version: &str, rows: &mut RowCache<'_, 'a, 't>) -> bool {
+    pub(crate) fn all_differ(
+        &self,
+        image: &str,
+        version: &str,
+        rows: &mut RowCache<'_, 'a, 't>,
+    ) -> bool {
         let mut seen: Vec<usize> = Vec::new();
         self.entries(image, version).flatten().all(|entry| {
             !entry.flavors.is_empty()
@@ -233,7 +238,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Determines which `providerConfig` entry is missing after a failed lookup.
     #[must_use]
-    pub fn absent(&self, image: &str, version: &str) -> AbsentEntry {
+    pub(crate) fn absent(&self, image: &str, version: &str) -> AbsentEntry {
         if !self.images.contains_key(image) {
             return AbsentEntry::Image;
         }
@@ -256,13 +261,13 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Counts a version's region mappings.
     #[must_use]
-    pub fn mappings(&self, image: &str, version: &str) -> usize {
+    pub(crate) fn mappings(&self, image: &str, version: &str) -> usize {
         self.entries(image, version).flatten().map(|entry| entry.mappings().count()).sum()
     }
 
     /// Returns the distinct regions in which an image version is mapped.
     #[must_use]
-    pub fn named_regions(&self, image: &str, version: &str) -> Vec<&'t str> {
+    pub(crate) fn named_regions(&self, image: &str, version: &str) -> Vec<&'t str> {
         let mut seen = HashSet::new();
         let mut regions = Vec::new();
         // Most flavors list the same regions in the same order, which saves hashing their names.
@@ -278,12 +283,3 @@ impl<'a, 't> Catalog<'a, 't> {
         regions
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AbsentEntry as Absent, ArtifactLookup as Lookup, EntrySelection as Entries,
-    EquivalentRegions as Alike, FindAmongEntries as Choose, FindInEntry as Direct,
-    FlavorCandidate as Candidate, LookupStrategy as Way, MissingArtifact as Missing,
-    RegionalArtifacts as Offers,
-};

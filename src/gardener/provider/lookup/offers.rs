@@ -15,7 +15,7 @@ type RegionKey = (bool, SmallVec<[(usize, bool); 8]>);
 
 /// A version's lookup candidates in several regions.
 #[derive(Debug)]
-pub struct RegionalArtifacts<'c, 'a, 't, 'r> {
+pub(crate) struct RegionalArtifacts<'c, 'a, 't, 'r> {
     catalog: &'c Catalog<'a, 't>,
     image: &'c str,
     version: &'c str,
@@ -26,7 +26,7 @@ pub struct RegionalArtifacts<'c, 'a, 't, 'r> {
 
 /// Regions with equal flavors, so a machine type selects the same flavor in all of them.
 #[derive(Debug)]
-pub struct EquivalentRegions<'a, 't, 'r> {
+pub(crate) struct EquivalentRegions<'a, 't, 'r> {
     pub regions: Vec<&'r str>,
     /// The indices of these regions in the requested list.
     positions: Vec<usize>,
@@ -37,7 +37,7 @@ pub struct EquivalentRegions<'a, 't, 'r> {
 
 /// A lookup result shared by several regions.
 #[derive(Clone, Debug)]
-pub struct InRegions<'r, 't> {
+pub(crate) struct InRegions<'r, 't> {
     pub regions: Vec<&'r str>,
     pub found: Result<Artifact<'t>, NoArtifact>,
 }
@@ -45,7 +45,7 @@ pub struct InRegions<'r, 't> {
 impl<'a, 't> Catalog<'a, 't> {
     /// Precomputes a version's candidates for the given regions.
     #[must_use]
-    pub fn regional_artifacts<'c, 'r>(
+    pub(crate) fn regional_artifacts<'c, 'r>(
         &'c self,
         image: &'c str,
         version: &'c str,
@@ -99,7 +99,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Resolves an image in several regions, grouping equal results in order of first occurrence.
     #[must_use]
-    pub fn by_region<'r>(
+    pub(crate) fn by_region<'r>(
         &self,
         image: &str,
         version: &str,
@@ -164,7 +164,7 @@ impl<'a, 't> EquivalentRegions<'a, 't, '_> {
 impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     /// Resolves a machine type's image in each region. Results carry the region index and are
     /// unordered.
-    pub fn of(
+    pub(crate) fn of(
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
@@ -196,20 +196,8 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     /// Returns the groups of equivalent regions, which are empty if flavor selection does not
     /// apply.
     #[must_use]
-    pub fn alike(&self) -> &[EquivalentRegions<'a, 't, 'r>] {
+    pub(crate) fn alike(&self) -> &[EquivalentRegions<'a, 't, 'r>] {
         &self.groups
-    }
-
-    /// Resolves a machine type's image in the first region of a group.
-    ///
-    /// # Errors
-    /// Fails if no image reference can be resolved.
-    pub fn in_alike(
-        &self,
-        alike: &EquivalentRegions<'a, 't, 'r>,
-        machine: &CapabilityRow<'t>,
-    ) -> Result<(), NoArtifact> {
-        self.resolve_first(alike, machine, &self.select_flavor(alike, machine)).map(|_| ())
     }
 
     /// Converts a result of [`Self::select_flavor`] to the candidate in the group's first region.

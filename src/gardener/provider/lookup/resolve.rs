@@ -34,7 +34,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ///
     /// # Errors
     /// Returns the lookup error and its effect on admission.
-    pub fn find_for(
+    pub(crate) fn find_for(
         &self,
         (image, version): (&str, &str),
         region: &str,
@@ -52,7 +52,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ///
     /// # Errors
     /// Fails if no image reference can be resolved.
-    pub fn for_machine_type(
+    pub(crate) fn for_machine_type(
         &self,
         image: &str,
         version: &str,
@@ -113,7 +113,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// flavors or uses the first match for this profile. Returns `None` if flavor selection is
     /// required.
     #[must_use]
-    pub fn lookup_without_flavors(
+    pub(crate) fn lookup_without_flavors(
         &self,
         image: &str,
         version: &str,
@@ -139,7 +139,10 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Converts a result of [`Self::lookup_without_flavors`] to an image reference, ignoring its
     /// capabilities.
     #[must_use]
-    pub fn artifact_without_flavors(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
+    pub(crate) fn artifact_without_flavors(
+        &self,
+        candidate: &FlavorCandidate<'_, 't>,
+    ) -> Artifact<'t> {
         Artifact {
             fields: self.names(candidate),
             skip_marketplace_agreement: candidate.skip_marketplace_agreement,
@@ -151,7 +154,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Encodes a machine type's capabilities, using the pool's architecture as a fallback.
     #[must_use]
-    pub fn machine_row(
+    pub(crate) fn machine_row(
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
@@ -237,7 +240,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Returns a flavor's reference fields and their values.
     #[must_use]
-    pub fn names(
+    pub(crate) fn names(
         &self,
         candidate: &FlavorCandidate<'_, 't>,
     ) -> Vec<(&'static str, Spanned<&'t str>)> {
@@ -262,7 +265,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Builds the image reference of a flavor.
     #[must_use]
-    pub fn artifact(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
+    pub(crate) fn artifact(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         let capabilities = candidate.capabilities.clone().into_owned();
         Artifact { capabilities, ..self.artifact_without_flavors(candidate) }
     }

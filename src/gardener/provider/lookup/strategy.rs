@@ -9,7 +9,7 @@ use crate::gardener::provider::candidate::FlavorCandidate;
 use crate::gardener::provider::config::ProviderVersion;
 
 /// The capability definitions that most providers assume for legacy profiles.
-pub const ARCHITECTURE_ONLY: &[(&str, &[&str])] = &[(ARCHITECTURE, &ARCHITECTURES)];
+pub(crate) const ARCHITECTURE_ONLY: &[(&str, &[&str])] = &[(ARCHITECTURE, &ARCHITECTURES)];
 
 /// A provider's image lookup configuration.
 #[derive(Debug)]
@@ -53,15 +53,16 @@ type ListCandidates =
     for<'a, 't> fn(&'a ProviderVersion<'t>, &str, &mut Vec<FlavorCandidate<'a, 't>>);
 
 /// Finds an entry's image reference for a region.
-pub type FindInEntry =
+pub(crate) type FindInEntry =
     for<'a, 't> fn(&'a ProviderVersion<'t>, &str) -> Option<FlavorCandidate<'a, 't>>;
 
 /// Finds the image reference for a region and architecture among a version's entries.
-pub type FindAmongEntries = for<'a, 't> fn(
-    &[&'a ProviderVersion<'t>],
-    &str,
-    &str,
-) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>>;
+pub(crate) type FindAmongEntries =
+    for<'a, 't> fn(
+        &[&'a ProviderVersion<'t>],
+        &str,
+        &str,
+    ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>>;
 
 /// Which entries are used when an image version has several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,13 +91,13 @@ impl ArtifactLookup {
     /// Whether a webhook rejects a Shoot for this lookup error. Only the controller checks the
     /// architecture of the resolved image.
     #[must_use]
-    pub fn rejects(&self, error: &NoArtifact) -> bool {
+    pub(crate) fn rejects(&self, error: &NoArtifact) -> bool {
         self.judges_shoots && !matches!(error, NoArtifact::NoArchitecture(_))
     }
 
     /// Builds the configuration for a provider without capability support.
     #[must_use]
-    pub const fn plain(way: LookupStrategy) -> Self {
+    pub(crate) const fn plain(way: LookupStrategy) -> Self {
         Self {
             way,
             vocabulary: &[],

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use crate::base::sanitize::escape_line;
 use crate::base::yaml::template;
-use crate::gardener::provider::find_spec;
+use crate::gardener::provider;
 
 pub(super) const AMI_PREFIX: &str = "ami-";
 const PATH_SEPARATORS: [char; 2] = ['/', ':'];
@@ -46,7 +46,7 @@ pub(crate) enum ReferenceSyntax {
 
 impl ReferenceSyntax {
     pub(crate) fn new(provider: &str, field: &str) -> Self {
-        find_spec(provider).map_or(Self::Opaque, |spec| (spec.reference_syntax)(field))
+        provider::find(provider).map_or(Self::Opaque, |provider| (provider.reference_syntax)(field))
     }
 
     /// Whether the cloud generates such a reference, so that it says nothing about the image.

@@ -13,14 +13,12 @@ use crate::base::model::url::GoUrl;
 use crate::base::model::version::Version;
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules};
 use crate::gardener::provider::setting_lists::{
     SettingList, SettingQuery, UsedEntry, list_items, to_json,
 };
 use crate::gardener::provider::settings::ProviderSettings;
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::value_formats;
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema};
 use serde_json::json;
@@ -34,13 +32,6 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate,
     shoots: Some(shoots::validate_shoot),
     settings: ProviderSettings { in_text: locate_control_plane, ..ProviderSettings::NONE },
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
-    reference_syntax: |_| ReferenceSyntax::Opaque,
-    naming: None,
     lists: &[SettingList {
         paths: &["metalControlPlanes"],
         collections: &[
@@ -52,8 +43,8 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         ],
         find_used: find_partition,
     }],
-    network: None,
     nodes: NodeRules { in_place: InPlaceSupport::Ignored, ..NodeRules::UNKNOWN },
+    ..Provider::BASE
 };
 
 /// Maps an error path to its control plane. The webhook omits `partitions` from its paths, so the

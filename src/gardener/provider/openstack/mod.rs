@@ -31,7 +31,6 @@ use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules, NodeTrigg
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
-use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema, worker_status};
 use serde_json::Value as Json;
@@ -79,13 +78,7 @@ pub(crate) static PROVIDER: Provider = Provider {
         ..SETTINGS
     },
     lookup: ArtifactLookup::by_flavor(add_candidates),
-    ..Provider::BASE
-};
-
-pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
-    released: &PROVIDER,
     reference_syntax: find_reference_syntax,
-    naming: None,
     lists: &[
         lists::FLOATING_POOLS,
         lists::LOAD_BALANCER_PROVIDERS,
@@ -104,6 +97,7 @@ pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
         triggers: Some(&[NodeTrigger::for_config_values(0, reduce_worker_config)]),
         uses_fault_domains: false,
     },
+    ..Provider::BASE
 };
 
 pub(crate) const FIELDS: ProviderFieldNames = ProviderFieldNames {

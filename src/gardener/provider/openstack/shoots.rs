@@ -238,7 +238,10 @@ fn check_server_group<'t>(
     let Some(node) = config.node() else {
         return;
     };
-    if !shape::check_at(config.tree(), node, &schema::openstack::WORKER_CONFIG, path).is_empty() {
+    if !shape::ShapeOptions::default()
+        .check(config.tree(), node, &schema::openstack::WORKER_CONFIG, path)
+        .is_empty()
+    {
         return;
     }
     let policy = config.field("serverGroup").field("policy").string();

@@ -258,7 +258,7 @@ fn validate_node_limit<'a>(
 
 /// The sum of the pools' minimum sizes.
 #[must_use]
-pub fn minimum_node_count(shoot: &Shoot<'_>) -> i64 {
+pub(crate) fn minimum_node_count(shoot: &Shoot<'_>) -> i64 {
     shoot.workers.iter().fold(0, |sum: i64, worker| sum.saturating_add(worker.minimum.unwrap_or(0)))
 }
 

@@ -12,7 +12,7 @@ use super::table::FieldRequirement::{
 use super::table::ValueBounds::{AtLeast, Between};
 use super::table::{CheckRow, check_rows, row};
 use super::violation::ViolationKind::{Conflict, MalformedVersion, OutOfRange};
-use crate::base::finding::ErrorType::{Forbidden, Invalid};
+use crate::base::finding::ErrorType::{Forbidden, Internal, Invalid};
 use crate::base::model::duration::Duration;
 use crate::base::release::Behavior;
 
@@ -87,6 +87,7 @@ pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
             .kubernetes
             .get("version")
             .invalid(MalformedVersion, "must be a semantic version such as `1.34.2`")
+            .error_type(Internal)
             .reported_as(server.get("admissionPlugins"));
     }
     if !server.is_set() {

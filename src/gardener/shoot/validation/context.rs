@@ -19,7 +19,7 @@ use crate::gardener::shoot::catalog::ProfileCatalog;
 
 /// One revision of a Shoot.
 #[derive(Clone, Copy)]
-pub struct ShootRevision<'a> {
+pub(crate) struct ShootRevision<'a> {
     pub manifest: Cursor<'a>,
     /// The Shoot with versions and images completed from its profile.
     pub defaulted: &'a Shoot<'a>,
@@ -28,7 +28,7 @@ pub struct ShootRevision<'a> {
 
 /// A Shoot and the circumstances in which it is sent to the API server.
 #[derive(Clone, Copy)]
-pub struct ValidationRequest<'a> {
+pub(crate) struct ValidationRequest<'a> {
     pub new: ShootRevision<'a>,
     pub old: Option<ShootRevision<'a>>,
     /// Whether the Shoot is known to be new.

@@ -2,7 +2,7 @@
 //! Each table is sorted by name for binary search.
 
 /// The newest Kubernetes minor version that these tables describe completely.
-pub const NEWEST_KUBERNETES_MINOR: u64 = 37;
+pub(crate) const NEWEST_KUBERNETES_MINOR: u64 = 37;
 
 /// The feature gates that require `Behavior::ClientFeatureGates`.
 pub(super) const CLIENT_GATES: &[&str] = &[

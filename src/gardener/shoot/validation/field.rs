@@ -23,7 +23,7 @@ use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
 
 /// Identifies the values of a manifest that could not be read.
-pub trait UnknownValues {
+pub(crate) trait UnknownValues {
     /// Whether the value at `path`, or one of its ancestors, is unknown.
     fn covers(&self, path: &FieldPath) -> bool;
     /// Whether any part of the value at `path` is unknown.

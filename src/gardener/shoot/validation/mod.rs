@@ -34,6 +34,7 @@ mod version;
 mod violation;
 mod workers;
 
+pub use extensions::shoot_config_types;
 use std::collections::HashSet;
 
 use crate::gardener::shoot::catalog::ProfileCatalog;
@@ -41,19 +42,17 @@ use context::ValidationContext;
 
 pub(crate) use cleanup::{name_migrated_binding, plan_cleanup, plan_routine_cleanup};
 pub(super) use context::{ProfileCheck, ShootEnvironment};
-pub use context::{ShootRevision, ValidationRequest};
+pub(crate) use context::{ShootRevision, ValidationRequest};
 pub(crate) use extensions::{ConfigSection, Extension};
-pub use extensions::{ShootConfigType, shoot_config_types};
-pub use feature_tables::NEWEST_KUBERNETES_MINOR;
-pub use field::UnknownValues;
+pub(crate) use field::UnknownValues;
 pub(crate) use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
 pub(crate) use uncertain::UncertainViolation;
-pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
+pub(crate) use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.
 #[derive(Debug)]
-pub struct ValidationOutcome {
+pub(crate) struct ValidationOutcome {
     pub violations: Vec<Violation>,
     /// The spec of a Shoot in deletion changed, so the server skips its other update rules.
     pub skips_update_rules: bool,
@@ -69,19 +68,6 @@ pub(super) struct ValidationResult {
 }
 
 /// Runs every phase of the request, including those that the server would not reach.
-#[must_use]
-pub fn validate_shoot(
-    request: ValidationRequest<'_>,
-    profile: Option<&ProfileCatalog<'_>>,
-) -> ValidationOutcome {
-    let ValidationResult { mut outcome, uncertain, .. } =
-        validate_in_environment(request, profile, ShootEnvironment::default());
-    let warnings = uncertain.into_iter().map(|uncertain| uncertain.warning);
-    outcome.violations.extend(warnings);
-    outcome
-}
-
-/// Like [`validate_shoot`], with the checks that read other objects.
 pub(super) fn validate_in_environment(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,

@@ -6,7 +6,7 @@ use crate::base::source::Span;
 
 /// An error or warning about one field of a Shoot.
 #[derive(Clone, Debug)]
-pub struct Violation {
+pub(crate) struct Violation {
     pub kind: ViolationKind,
     pub phase: ValidationPhase,
     /// `None` for warnings, and for rejections that carry no field error.
@@ -27,7 +27,7 @@ pub struct Violation {
 
 /// The kind of mistake. Each is reported by one lint rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ViolationKind {
+pub(crate) enum ViolationKind {
     Missing,
     Malformed,
     MalformedName,
@@ -56,7 +56,7 @@ pub enum ViolationKind {
 
 /// The step of a request that finds a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ValidationPhase {
+pub(crate) enum ValidationPhase {
     ProviderMutation,
     Static,
     /// A warning that does not fail the request.
@@ -69,7 +69,7 @@ pub enum ValidationPhase {
 
 /// A second location that explains a violation.
 #[derive(Clone, Copy, Debug)]
-pub struct RelatedField {
+pub(crate) struct RelatedField {
     pub span: Span,
     pub in_old_shoot: bool,
     pub label: &'static str,
@@ -77,7 +77,7 @@ pub struct RelatedField {
 
 /// A mechanical edit that resolves a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Remedy {
+pub(crate) enum Remedy {
     /// Remove a field that has no effect.
     RemoveUnused,
     /// Remove a field, which may change how the cluster behaves.

@@ -102,7 +102,7 @@ pub(crate) fn is_object_input(
 }
 
 fn is_about_gardener(text: &str) -> bool {
-    Mentions::read_groups(text).has_gardener_group
+    Mentions::read_groups(text).may_have_gardener_group
         || refers_to_gardener_kind(text)
         || contains_gardener_objects(text)
 }

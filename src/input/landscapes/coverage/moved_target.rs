@@ -96,7 +96,7 @@ pub(crate) fn find_changed_object(
 /// Besides the three kinds, that includes bindings, Seeds, Projects and what a Shoot refers to.
 fn may_affect_shoots(object: &Value, referenced: &ReferencedNames) -> bool {
     object.is_null()
-        || Mentions::read_groups(&object["apiVersion"].to_string()).has_gardener_group
+        || Mentions::read_groups(&object["apiVersion"].to_string()).may_have_gardener_group
         || referenced
             .iter()
             .any(|(kind, name)| object["kind"] == *kind && object["metadata"]["name"] == *name)

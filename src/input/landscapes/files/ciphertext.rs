@@ -81,6 +81,19 @@ pub(crate) fn remove_sops_metadata(document: &mut Value) {
     }
 }
 
+/// SOPS stores a comment in a list as an item, which decryption turns back into a comment.
+fn remove_comments(value: &mut Value) {
+    let is_comment = |text: &str| text.starts_with(PREFIX) && text.ends_with("type:comment]");
+    match value {
+        Value::Array(items) => {
+            items.retain(|item| !item.as_str().is_some_and(is_comment));
+            items.iter_mut().for_each(remove_comments);
+        }
+        Value::Object(entries) => entries.values_mut().for_each(remove_comments),
+        _ => {}
+    }
+}
+
 /// The values files of one release that have ciphertext.
 #[derive(Default)]
 pub(crate) struct EncryptedValues {
@@ -102,6 +115,7 @@ impl EncryptedValues {
         let mut documents: Vec<Value> = parsed.iter().filter_map(YamlDocument::to_json).collect();
         for document in &mut documents {
             remove_sops_metadata(document);
+            remove_comments(document);
             self.collect(document);
         }
         self.files.insert(path.to_owned(), documents);
@@ -210,6 +224,15 @@ mod tests {
     use serde_json::json;
 
     use super::{EncryptedValues, ValueType};
+
+    #[test]
+    fn an_encrypted_comment_is_no_item() {
+        let mut values = EncryptedValues::default();
+        values
+            .add_file("values.yaml", "users:\n- ENC[AES256_GCM,data:x,type:comment]\n- name: a\n");
+        let filled = values.fill(&values.plan_trials()[0]);
+        assert_eq!(filled["values.yaml"], r#"{"users":[{"name":"a"}]}"#);
+    }
 
     #[test]
     fn any_two_booleans_get_all_combinations() {

@@ -1,6 +1,6 @@
 //! Splits the change of a values file, patch or deployer object into edits of single keys and items.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::hash::Hash;
 use std::mem::discriminant;
 use std::ops::Range;
@@ -137,6 +137,11 @@ impl DataChange {
             parsed.unwrap_or_else(|| (DataNode::split_lines(old), DataNode::split_lines(new)));
         let mut edits = Vec::new();
         compare_children(&old, &new, &NodeContext::default().enter(&new, true), &mut edits);
+        let (old_metadata, new_metadata) = (list_sops_metadata(&old), list_sops_metadata(&new));
+        edits.retain(|edit| {
+            edit.old.iter().all(|node| !old_metadata.contains(&node.id))
+                && edit.new.iter().all(|node| !new_metadata.contains(&node.id))
+        });
         let mut copies: HashMap<usize, Vec<usize>> = HashMap::new();
         new.visit(&mut |node| {
             if node.origin != node.id {
@@ -183,6 +188,16 @@ fn merge_copies(edits: Vec<KeyEdit>) -> Vec<KeyEdit> {
         }
     }
     merged
+}
+
+/// Lists the IDs of the nodes that SOPS rewrites with every edit, and that decryption removes.
+fn list_sops_metadata(root: &DataNode) -> HashSet<usize> {
+    let blocks = root.children.iter().filter_map(|document| document.get("sops"));
+    let mut ids = HashSet::new();
+    for block in blocks.filter(|block| block.get("mac").is_some()) {
+        block.visit(&mut |node| ids.extend([node.id]));
+    }
+    ids
 }
 
 /// `context` is that of the children.

@@ -30,7 +30,8 @@ const SOURCE_GROUP: &str = "source.";
 
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Mentions {
-    pub has_gardener_group: bool,
+    /// A text names the API group, or something cannot be read that may name it.
+    pub may_have_gardener_group: bool,
     pub has_deployer_group: bool,
     /// Whether that group occurs anywhere but in the header of another kind, such as a Rollout.
     may_deploy: bool,
@@ -90,7 +91,7 @@ impl Mentions {
     pub(crate) fn read_groups(text: &str) -> Self {
         let has_deployer_group = has_deployer_group(text);
         Self {
-            has_gardener_group: has_gardener_group(text) || text.contains(MANAGED_PROFILE),
+            may_have_gardener_group: has_gardener_group(text) || text.contains(MANAGED_PROFILE),
             has_deployer_group,
             may_deploy: has_deployer_group && may_deploy(text),
             ..Self::default()
@@ -98,17 +99,17 @@ impl Mentions {
     }
 
     pub(crate) fn has_group(self) -> bool {
-        self.has_gardener_group || self.has_deployer_group
+        self.may_have_gardener_group || self.has_deployer_group
     }
 
     /// Whether a source that cannot be rendered may make or deploy a Gardener object.
     pub(crate) fn may_lead_to_objects(self) -> bool {
-        self.has_gardener_group || self.may_deploy || self.applications.suggest_object()
+        self.may_have_gardener_group || self.may_deploy || self.applications.suggest_object()
     }
 
     /// Adds a Gardener object that is assumed to be in something which cannot be read.
     pub(crate) fn assume_gardener_object(&mut self) {
-        self.has_gardener_group = true;
+        self.may_have_gardener_group = true;
         self.gardener += TypeCounts::ONE_OBJECT;
     }
 
@@ -130,7 +131,7 @@ impl Add for Mentions {
     type Output = Self;
 
     fn add(mut self, other: Self) -> Self {
-        self.has_gardener_group |= other.has_gardener_group;
+        self.may_have_gardener_group |= other.may_have_gardener_group;
         self.has_deployer_group |= other.has_deployer_group;
         self.may_deploy |= other.may_deploy;
         self.gardener += other.gardener;

@@ -37,7 +37,8 @@ impl JobFilter {
         let is_opaque = job.problem.is_some() || inputs.clone().any(|path| is_archive(path));
         let kinds: BTreeSet<ObjectKind> =
             texts.iter().flat_map(|text| list_written_kinds(text)).collect();
-        let has_group = texts.iter().any(|text| Mentions::read_groups(text).has_gardener_group);
+        let has_group =
+            texts.iter().any(|text| Mentions::read_groups(text).may_have_gardener_group);
         self.objects.iter().any(|(kind, name)| {
             let may_have_kind = kinds.contains(kind) || kinds.is_empty() && has_group;
             is_opaque && name.is_empty()

@@ -67,7 +67,7 @@ impl Chart {
             }
         }
         let mut mentions: Mentions = files.iter().map(|file| read_mentions(file, directory)).sum();
-        mentions.has_gardener_group |= has_unread_archive;
+        mentions.may_have_gardener_group |= has_unread_archive;
         if !unread.is_empty() {
             add_assumed_objects(&mut mentions, &unread, &files);
         }

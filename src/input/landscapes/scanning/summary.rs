@@ -24,7 +24,7 @@ pub(crate) struct FileSummary {
     pub has_objects: bool,
     pub is_spiff_template: bool,
     pub has_garden: bool,
-    pub has_gardener_group: bool,
+    pub may_have_gardener_group: bool,
     /// Whether it can be values for a chart, and mentions an API group of Gardener or a deployer.
     pub has_mentioning_values: bool,
     pub deployers: Vec<Definition>,
@@ -60,14 +60,14 @@ impl FileSummary {
             } else {
                 names_gardener_kind(&text)
             },
-            has_gardener_group: mentions.has_gardener_group,
+            may_have_gardener_group: mentions.may_have_gardener_group,
             ..Self::default()
         };
         summary.is_spiff_template = summary.has_objects && is_spiff_template(&text);
         let may_be_kustomization = text.contains("Generator") || text.contains("patches");
         let mut kinds = ShootReference::ALL.iter().flat_map(|reference| reference.kinds);
         let has_neighbors = kinds.any(|kind| text.contains(kind));
-        let has_other_objects = mentions.has_gardener_group && !summary.has_objects;
+        let has_other_objects = mentions.may_have_gardener_group && !summary.has_objects;
         if !(has_neighbors
             || has_other_objects
             || may_be_kustomization

@@ -4,8 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use super::objects::Objects;
-use crate::base::finding::{CauseKey, SubjectId};
-use crate::base::reported::Reported;
+use crate::base::finding::{CauseKey, Finding, SubjectId};
 use crate::base::source::{FileId, Place};
 
 /// What a repair can share with a finding that it removes.
@@ -19,12 +18,12 @@ enum Scope<'f> {
 
 pub(super) struct Attribution<'f> {
     /// The finding of each repair.
-    causes: Vec<&'f Reported>,
+    causes: Vec<&'f Finding>,
     positions: HashMap<Scope<'f>, Vec<usize>>,
 }
 
 impl<'f> Attribution<'f> {
-    pub(super) fn new(causes: Vec<&'f Reported>) -> Self {
+    pub(super) fn new(causes: Vec<&'f Finding>) -> Self {
         let mut positions: HashMap<_, Vec<usize>> = HashMap::new();
         for (position, cause) in causes.iter().copied().enumerate() {
             let scopes =
@@ -40,7 +39,7 @@ impl<'f> Attribution<'f> {
     /// that it uses. Returns `None` if several objects are repaired, and it is related to none.
     pub(super) fn find_repair(
         &self,
-        finding: &'f Reported,
+        finding: &'f Finding,
         objects: &Objects<'_, '_>,
     ) -> Option<usize> {
         if self.causes.len() == 1 {
@@ -67,22 +66,22 @@ impl<'f> Attribution<'f> {
     }
 }
 
-fn locate(finding: &Reported) -> Scope<'_> {
+fn locate(finding: &Finding) -> Scope<'_> {
     Scope::Document(finding.place.file, finding.subject.document)
 }
 
-fn find_namespace(finding: &Reported) -> Option<Scope<'_>> {
+fn find_namespace(finding: &Finding) -> Option<Scope<'_>> {
     finding.subject.namespace.as_deref().map(Scope::Namespace)
 }
 
 /// The last key of one entry is nearer to the start of the next entry than to its own.
-fn count_shared_steps(finding: &Reported, cause: &Reported) -> usize {
+fn count_shared_steps(finding: &Finding, cause: &Finding) -> usize {
     let steps = finding.field.steps().iter().zip(cause.field.steps());
     steps.take_while(|(step, other)| step == other).count()
 }
 
 /// Measures from the finding, or from its first label in the file of the `cause`.
-fn measure_distance(finding: &Reported, cause: Place) -> u32 {
+fn measure_distance(finding: &Finding, cause: Place) -> u32 {
     let labels = finding.related.iter().map(|label| label.place);
     let place = [finding.place].into_iter().chain(labels).find(|place| place.file == cause.file);
     place.map_or(u32::MAX, |place| place.span.start.abs_diff(cause.span.start))

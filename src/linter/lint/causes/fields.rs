@@ -4,9 +4,8 @@ use serde_json::{Value, json};
 
 use super::proposal::{Basis, Proposal};
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Edit, ErrorType, Finding};
+use crate::base::finding::{Edit, ErrorType, Finding, Repair};
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::reported::Repair;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};

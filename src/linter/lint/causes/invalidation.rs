@@ -4,11 +4,10 @@ use super::fields::MissingField;
 use super::proposal::is_structural;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::profile_errors::{EntryName, ErrorScope, ImagePart};
-use crate::base::finding::{ErrorType, Origin, Severity};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::base::reported::Reported;
 use crate::base::yaml::NodeValue;
 use crate::linter::lint::relative_path;
 use crate::linter::rules::selection::{machine_type_without_image, unreachable_flavor};
@@ -28,7 +27,7 @@ pub(super) enum Damage {
 }
 
 impl Damage {
-    pub(super) fn find<'a>(error: &Reported, profile: &'a DecodedObject<'a>) -> Option<Self> {
+    pub(super) fn find<'a>(error: &Finding, profile: &'a DecodedObject<'a>) -> Option<Self> {
         if is_structural(error) {
             let is_unreadable = profile.unread.hides(&relative_path(&error.field, profile));
             return is_unreadable.then_some(Self::UnreadableValue);
@@ -56,7 +55,7 @@ impl Damage {
     }
 
     /// Whether a finding about the damaged profile, or about one of its users, reads what is unknown.
-    pub(super) fn is_read_by(&self, finding: &Reported, lookup: Option<&ErrorScope>) -> bool {
+    pub(super) fn is_read_by(&self, finding: &Finding, lookup: Option<&ErrorScope>) -> bool {
         let scope = match self {
             Self::UnreadableValue => {
                 return finding.rule == unknown_profile::RULE.name
@@ -70,7 +69,7 @@ impl Damage {
 }
 
 /// Returns the path of the list that an error requires, if it is `[]` or `null`.
-pub(super) fn find_empty_list(error: &Reported, profile: &DecodedObject<'_>) -> Option<FieldPath> {
+pub(super) fn find_empty_list(error: &Finding, profile: &DecodedObject<'_>) -> Option<FieldPath> {
     let tree = &profile.document.tree;
     let path = find_marked_path(error, profile);
     let node = path.find_node(tree, profile.object.node)?;
@@ -81,10 +80,7 @@ pub(super) fn find_empty_list(error: &Reported, profile: &DecodedObject<'_>) -> 
 }
 
 /// Returns the worker pool that a finding is about.
-pub(super) fn find_pool<'a>(
-    finding: &Reported,
-    shoot: &'a DecodedObject<'a>,
-) -> Option<Cursor<'a>> {
+pub(super) fn find_pool<'a>(finding: &Finding, shoot: &'a DecodedObject<'a>) -> Option<Cursor<'a>> {
     let path = relative_path(&finding.field, shoot);
     let (index, _) = element(path.after(["spec", "provider"])?, "workers")?;
     let pools = shoot.cursor().field("spec").field("provider").field("workers");
@@ -103,7 +99,7 @@ pub(super) fn find_machine_type<'a>(
     })
 }
 
-fn reads_provider_images(finding: &Reported) -> bool {
+fn reads_provider_images(finding: &Finding) -> bool {
     [no_artifact::RULE.name, provider::no_artifact::RULE.name].contains(&finding.rule)
         || find_invalidation(finding.rule) == Invalidation::UnmappedName
 }
@@ -114,7 +110,7 @@ fn locate(profile: &DecodedObject<'_>, path: &FieldPath) -> Option<ErrorScope> {
 }
 
 /// The path in the manifest is more reliable than the one that the API server reports after a merge.
-pub(super) fn find_marked_path(finding: &Reported, item: &DecodedObject<'_>) -> FieldPath {
+pub(super) fn find_marked_path(finding: &Finding, item: &DecodedObject<'_>) -> FieldPath {
     if finding.place.file == item.file {
         relative_path(&FieldPath::at(&item.document.tree, finding.place.span.start), item)
     } else {
@@ -124,7 +120,7 @@ pub(super) fn find_marked_path(finding: &Reported, item: &DecodedObject<'_>) -> 
 
 /// Returns the entries that were looked up for a finding, unless it is about its own value alone.
 pub(super) fn find_lookup<'a>(
-    finding: &Reported,
+    finding: &Finding,
     lineage: &[&'a DecodedObject<'a>],
 ) -> Option<ErrorScope> {
     let (item, profiles) = lineage.split_last()?;

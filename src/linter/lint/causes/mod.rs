@@ -35,9 +35,8 @@ use self::unmapped_images::ImageEntry;
 use super::SearchBudget;
 use crate::analysis::Snapshot;
 use crate::analysis::messages::group_by_key;
-use crate::base::finding::{FindingCause, Severity, SubjectId};
+use crate::base::finding::{Finding, FindingCause, Severity, SubjectId};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::linter::rules::schema::wrong_type;
@@ -61,7 +60,7 @@ pub(super) struct Unfiltered(Vec<Identity>);
 
 impl Unfiltered {
     /// Numbers the findings. Returns `None` if none of them can be a cause.
-    pub(super) fn record(findings: &mut [Reported]) -> Option<Self> {
+    pub(super) fn record(findings: &mut [Finding]) -> Option<Self> {
         if !findings.iter().any(may_be_cause) {
             return None;
         }
@@ -74,7 +73,7 @@ impl Unfiltered {
 
 /// Sets the cause of each finding that follows from another one.
 pub(super) fn link_consequences<'a>(
-    findings: &mut [Reported],
+    findings: &mut [Finding],
     unfiltered: &Unfiltered,
     snapshot: &Snapshot<'a>,
     relint: Relint<'_>,
@@ -107,7 +106,7 @@ pub(super) fn link_consequences<'a>(
 
 /// Removes the fix of each consequence, so that its cause is fixed first. A typo in an anchor is
 /// reported for each alias with the same fix, which they keep.
-pub(super) fn drop_fixes_of_consequences(findings: &mut [Reported], sources: &Sources) {
+pub(super) fn drop_fixes_of_consequences(findings: &mut [Finding], sources: &Sources) {
     for finding in findings {
         let is_other_mistake = |cause: &FindingCause| {
             cause.rule != finding.rule
@@ -126,7 +125,7 @@ pub(super) fn drop_fixes_of_consequences(findings: &mut [Reported], sources: &So
 }
 
 /// Whether so many different fields are unknown or unreadable that no repair would shorten the report.
-fn has_many_mistakes(findings: &[Reported]) -> bool {
+fn has_many_mistakes(findings: &[Finding]) -> bool {
     if findings.len() <= MAX_MISTAKES {
         return false;
     }
@@ -256,7 +255,8 @@ impl<'a> Stages<'_, 'a> {
     ) {
         let finding = &self.tracer.findings[index];
         let profiles = self.objects.list_lineage(finding);
-        let ids = profiles.iter().filter_map(|profile| profile.known_subject()).map(SubjectId::new);
+        let ids =
+            profiles.iter().filter_map(|profile| profile.known_subject()).map(|subject| subject.id);
         let mut candidates = ids.filter_map(|id| damages.get(&id)).flatten();
         let lookup = find_lookup(finding, &profiles);
         let Some((cause, damage)) = candidates
@@ -395,7 +395,7 @@ impl<'a> Stages<'_, 'a> {
 
     fn repair_others(&mut self) {
         let is_other =
-            |finding: &Reported| !is_structural(finding) && find_suggestion(finding).is_none();
+            |finding: &Finding| !is_structural(finding) && find_suggestion(finding).is_none();
         self.tracer.try_all(self.list_fixes(is_other));
     }
 
@@ -415,14 +415,14 @@ impl<'a> Stages<'_, 'a> {
         names
     }
 
-    fn list_fixes(&self, is_wanted: impl Fn(&Reported) -> bool) -> Vec<Proposal> {
+    fn list_fixes(&self, is_wanted: impl Fn(&Finding) -> bool) -> Vec<Proposal> {
         let open = self.tracer.list_open();
         let wanted = open.filter(|(_, finding)| may_be_cause(finding) && is_wanted(finding));
         wanted.filter_map(|(index, finding)| Proposal::from_fix(index, finding)).collect()
     }
 
     /// Lists the possible causes for which the input is searched.
-    fn list_searched(&self) -> Vec<(usize, &Reported)> {
+    fn list_searched(&self) -> Vec<(usize, &Finding)> {
         if !self.tracer.has_trials() {
             return Vec::new();
         }

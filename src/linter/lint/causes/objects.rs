@@ -14,8 +14,7 @@ pub(super) struct Objects<'s, 'a> {
 impl<'s, 'a> Objects<'s, 'a> {
     pub(super) fn new(snapshot: &'s Snapshot<'a>) -> Self {
         let items = snapshot.input.items.iter();
-        let by_subject =
-            items.filter_map(|item| Some((SubjectId::new(item.known_subject()?), item))).collect();
+        let by_subject = items.filter_map(|item| Some((item.known_subject()?.id, item))).collect();
         Self { snapshot, by_subject }
     }
 

@@ -1,7 +1,6 @@
 //! A repair that is worth a trial.
 
-use crate::base::finding::{Origin, Severity};
-use crate::base::reported::{Repair, Reported};
+use crate::base::finding::{Finding, Origin, Repair, Severity};
 use crate::base::source::{Place, Sources, Span};
 use crate::edit::is_simple_name;
 use crate::edit::patch::spans_conflict;
@@ -42,7 +41,7 @@ impl Basis {
 impl Proposal {
     /// Returns the proposal to apply a finding's fix. A deletion would also remove the other mistakes
     /// in what it deletes, so it proves nothing.
-    pub(super) fn from_fix(index: usize, finding: &Reported) -> Option<Self> {
+    pub(super) fn from_fix(index: usize, finding: &Finding) -> Option<Self> {
         let fix = finding.proposed_fix()?;
         if fix.edits.iter().all(|edit| edit.text.is_empty()) {
             return None;
@@ -78,14 +77,14 @@ impl Proposal {
 
 /// Whether an error is about syntax, or the name or type of a field. In `providerConfig`, such an
 /// error has the origin `Provider`, so this goes by its rule.
-pub(crate) fn is_structural(finding: &Reported) -> bool {
+pub(crate) fn is_structural(finding: &Finding) -> bool {
     let origin = rules::find(finding.rule).map(|rule| rule.origin);
     finding.severity == Severity::Error && matches!(origin, Some(Origin::Decode | Origin::Input))
 }
 
 /// Whether a finding is worth the cost of a trial. Correct input often has warnings, so a warning
 /// counts only if it suggests another spelling, or has a repair.
-pub(super) fn may_be_cause(finding: &Reported) -> bool {
+pub(super) fn may_be_cause(finding: &Finding) -> bool {
     match finding.severity {
         Severity::Error => true,
         Severity::Warning => find_suggestion(finding).is_some() || finding.repair.is_some(),
@@ -94,7 +93,7 @@ pub(super) fn may_be_cause(finding: &Reported) -> bool {
 }
 
 /// Returns the text with which a finding's unsafe fix replaces just the word that it marks.
-pub(crate) fn find_suggestion(finding: &Reported) -> Option<&str> {
+pub(crate) fn find_suggestion(finding: &Finding) -> Option<&str> {
     let fix = finding.proposed_fix().filter(|fix| !fix.safe)?;
     let [edit] = fix.edits.as_slice() else {
         return None;

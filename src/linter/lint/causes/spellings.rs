@@ -9,8 +9,8 @@ use std::collections::HashMap;
 use super::proposal::{Basis, Proposal, find_suggestion, read_name};
 use crate::analysis::Snapshot;
 
+use crate::base::finding::{Finding, Repair};
 use crate::base::model::spelling::{Typo, classify_typo, has_known_word};
-use crate::base::reported::{Repair, Reported};
 use crate::base::source::Place;
 use crate::base::yaml::NodeKind;
 use crate::edit::replace_name;
@@ -60,7 +60,7 @@ impl<'s, 'a> Spellings<'s, 'a> {
     }
 
     /// Proposes to change the only other spelling of a finding's name, unless that is evidently right.
-    pub(super) fn propose_definitions(&self, index: usize, finding: &Reported) -> Vec<Proposal> {
+    pub(super) fn propose_definitions(&self, index: usize, finding: &Finding) -> Vec<Proposal> {
         let Some(name) = read_name(finding.place, self.snapshot.sources) else {
             return Vec::new();
         };
@@ -92,7 +92,7 @@ impl<'s, 'a> Spellings<'s, 'a> {
     }
 
     /// Proposes to change each name that a finding marks to its more common spelling.
-    pub(super) fn propose_references(&self, index: usize, finding: &Reported) -> Vec<Proposal> {
+    pub(super) fn propose_references(&self, index: usize, finding: &Finding) -> Vec<Proposal> {
         let labels = finding.related.iter().map(|label| label.place);
         let places = [finding.place].into_iter().chain(labels);
         places
@@ -114,7 +114,7 @@ impl<'s, 'a> Spellings<'s, 'a> {
     }
 
     /// Whether a finding marks a name, and points to the same name at the same level above it.
-    pub(super) fn marks_repeated_name(&self, finding: &Reported) -> bool {
+    pub(super) fn marks_repeated_name(&self, finding: &Finding) -> bool {
         let sources = self.snapshot.sources;
         let describe = |place: Place| {
             Some((
@@ -132,7 +132,7 @@ impl<'s, 'a> Spellings<'s, 'a> {
     pub(super) fn propose_renaming(
         &self,
         index: usize,
-        finding: &Reported,
+        finding: &Finding,
         name: &str,
     ) -> Option<Proposal> {
         let written =
@@ -145,7 +145,7 @@ impl<'s, 'a> Spellings<'s, 'a> {
     }
 
     /// Whether a finding marks a name that occurs once, and is a typo away from another one.
-    pub(super) fn marks_typo(&self, finding: &Reported) -> bool {
+    pub(super) fn marks_typo(&self, finding: &Finding) -> bool {
         read_name(finding.place, self.snapshot.sources)
             .is_some_and(|name| self.count(name) == 1 && !self.list_similar(name, None).is_empty())
     }

@@ -9,12 +9,11 @@ use super::proposal::{Basis, Proposal, read_name};
 
 use super::trial::{Identity, Relint, Trial};
 use crate::analysis::messages::group_by_key;
-use crate::base::finding::{CauseKey, FindingCause, Label, Severity};
+use crate::base::finding::{CauseKey, Finding, FindingCause, Label, Repair, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::{Repair, Reported};
 use crate::base::source::{FileId, Place, Sources};
-use crate::linter::rules::{RuleSpec, find_spec};
+use crate::linter::rules::{self, Rule};
 
 /// More repairs of one kind than this share a trial.
 const MAX_SEPARATE: usize = 3;
@@ -32,7 +31,7 @@ pub(super) enum State {
 }
 
 pub(super) struct Tracer<'a, 'o> {
-    pub findings: &'a mut [Reported],
+    pub findings: &'a mut [Finding],
     pub states: Vec<State>,
     /// The findings before they were filtered.
     original: &'a [Identity],
@@ -62,7 +61,7 @@ struct Uncovered {
 impl Uncovered {
     /// Whether a new error may be in the same map as `finding`. A merged profile has its errors
     /// below `status`, with other indices.
-    fn has_error_beside(&self, finding: &Reported) -> bool {
+    fn has_error_beside(&self, finding: &Finding) -> bool {
         let map = finding.field.parent().unwrap_or_default();
         self.fields.iter().any(|(document, field)| {
             *document == locate(finding)
@@ -70,7 +69,7 @@ impl Uncovered {
         })
     }
 
-    fn new(findings: &[&Reported]) -> Self {
+    fn new(findings: &[&Finding]) -> Self {
         let errors = findings.iter().filter(|finding| finding.severity == Severity::Error);
         let gaps = findings.iter().filter(|finding| is_gap(finding));
         Self {
@@ -84,7 +83,7 @@ impl Uncovered {
 
 impl<'a, 'o> Tracer<'a, 'o> {
     pub(super) fn new(
-        findings: &'a mut [Reported],
+        findings: &'a mut [Finding],
         original: &'a [Identity],
         sources: &'a Sources,
         objects: &'a Objects<'a, 'o>,
@@ -105,12 +104,12 @@ impl<'a, 'o> Tracer<'a, 'o> {
     }
 
     /// Lists the findings that are neither repaired nor known to follow from another one.
-    pub(super) fn list_open(&self) -> impl Iterator<Item = (usize, &Reported)> {
+    pub(super) fn list_open(&self) -> impl Iterator<Item = (usize, &Finding)> {
         self.findings.iter().enumerate().filter(|(index, _)| self.is_open(*index))
     }
 
     /// Like [`Self::list_open`], with the findings that only the table of rules has linked.
-    pub(super) fn list_unconfirmed(&self) -> impl Iterator<Item = (usize, &Reported)> {
+    pub(super) fn list_unconfirmed(&self) -> impl Iterator<Item = (usize, &Finding)> {
         self.findings.iter().enumerate().filter(|(index, _)| self.states[*index] == State::Open)
     }
 
@@ -123,7 +122,7 @@ impl<'a, 'o> Tracer<'a, 'o> {
     }
 
     /// Whether a finding is a mistake in values or in a patch. Nothing that is rendered causes one.
-    fn is_in_input(&self, finding: &Reported) -> bool {
+    fn is_in_input(&self, finding: &Finding) -> bool {
         finding.field.is_root() && self.sources.has_input_mistake(finding.place)
     }
 
@@ -202,7 +201,7 @@ impl<'a, 'o> Tracer<'a, 'o> {
             return;
         };
         self.budget.charge(trial.findings, self.original.len());
-        let uncovered: Vec<&Reported> =
+        let uncovered: Vec<&Finding> =
             trial.uncovered.iter().filter(|finding| !self.was_uncovered(finding)).collect();
         let (removed, unrelated) = self.assign_removed(&trial, &proposals);
         let uncovered = Uncovered::new(&uncovered);
@@ -309,7 +308,7 @@ impl<'a, 'o> Tracer<'a, 'o> {
         }
     }
 
-    fn was_uncovered(&self, finding: &Reported) -> bool {
+    fn was_uncovered(&self, finding: &Finding) -> bool {
         self.uncovered.contains(&(locate(finding), finding.rule))
     }
 
@@ -353,7 +352,7 @@ impl<'a, 'o> Tracer<'a, 'o> {
 
     fn collect_removed_keys(&self, trial: &Trial) -> HashSet<CauseKey<'_>> {
         let removed = self.findings.iter().filter(|finding| trial.has_removed(finding));
-        removed.map(|finding| finding.key()).collect()
+        removed.map(crate::base::finding::Finding::key).collect()
     }
 
     fn accept(&mut self, proposal: Proposal, removed: &[usize]) {
@@ -464,15 +463,15 @@ fn arrange_in_rounds<K: Ord>(
     rounds
 }
 
-fn locate(finding: &Reported) -> Document {
+fn locate(finding: &Finding) -> Document {
     (finding.place.file, finding.subject.document)
 }
 
-fn is_gap(finding: &Reported) -> bool {
-    find_spec(finding.rule).is_some_and(RuleSpec::is_gap)
+fn is_gap(finding: &Finding) -> bool {
+    rules::find(finding.rule).is_some_and(Rule::is_gap)
 }
 
-fn add_label(finding: &mut Reported, place: Place, text: &str) {
+fn add_label(finding: &mut Finding, place: Place, text: &str) {
     let overlaps = |other: Place| {
         other.file == place.file
             && other.span.start < place.span.end
@@ -484,7 +483,7 @@ fn add_label(finding: &mut Reported, place: Place, text: &str) {
 }
 
 /// Whether `finding` is inherited, and its cause in the parent is not among the `removed` findings.
-fn inherits_remaining_mistake(finding: &Reported, removed: &HashSet<CauseKey<'_>>) -> bool {
+fn inherits_remaining_mistake(finding: &Finding, removed: &HashSet<CauseKey<'_>>) -> bool {
     let Some(cause) = &finding.cause else {
         return false;
     };

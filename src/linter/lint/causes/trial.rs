@@ -4,14 +4,13 @@ use std::collections::{BTreeMap, HashMap};
 use std::hash::Hash;
 use std::sync::Arc;
 
-use crate::base::finding::{Edit, Severity, Subject};
+use crate::base::finding::{Edit, Finding, Repair, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::{Repair, Reported};
 use crate::base::source::{FileId, Place, Sources};
 use crate::edit::patch::Patch;
 
 /// Returns all findings of a run in which some files have other contents.
-pub(in crate::linter::lint) type Relint<'a> = &'a dyn Fn(&Sources, &[FileId]) -> Vec<Reported>;
+pub(in crate::linter::lint) type Relint<'a> = &'a dyn Fn(&Sources, &[FileId]) -> Vec<Finding>;
 
 /// What identifies a finding in another run.
 pub(in crate::linter::lint) struct Identity {
@@ -24,7 +23,7 @@ pub(in crate::linter::lint) struct Identity {
 }
 
 impl Identity {
-    pub(in crate::linter::lint) fn new(finding: &Reported) -> Self {
+    pub(in crate::linter::lint) fn new(finding: &Finding) -> Self {
         Self {
             rule: finding.rule,
             severity: finding.severity,
@@ -56,18 +55,18 @@ pub(super) struct Trial {
     /// For each of the original findings, whether it is still there.
     remains: Vec<bool>,
     /// The findings that only the repaired input has.
-    pub uncovered: Vec<Reported>,
+    pub uncovered: Vec<Finding>,
     /// The number of all its findings.
     pub findings: usize,
 }
 
 impl Trial {
-    pub(super) fn has_removed(&self, finding: &Reported) -> bool {
+    pub(super) fn has_removed(&self, finding: &Finding) -> bool {
         finding.ordinal.is_some_and(|ordinal| !self.remains[ordinal])
     }
 
     /// A finding that a trial cannot repeat is neither removed nor kept.
-    pub(super) fn has_kept(&self, finding: &Reported) -> bool {
+    pub(super) fn has_kept(&self, finding: &Finding) -> bool {
         finding.ordinal.is_some_and(|ordinal| self.remains[ordinal])
     }
 

@@ -6,12 +6,11 @@ use std::collections::HashSet;
 use super::invalidation::find_marked_path;
 use super::proposal::{Basis, Proposal};
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, Repair, Severity};
 use crate::base::model::likeness::{are_similar, can_hold, is_typical_value};
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::schema::{Field, Omit, Type};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::reported::{Repair, Reported};
 use crate::base::sort::StableSort as _;
 use crate::base::yaml::{MappingEntry, NodeId};
 use crate::edit::rename_key;
@@ -59,7 +58,7 @@ impl AbsentField {
 impl<'a> UnknownKey<'a> {
     pub(super) fn find(
         index: usize,
-        finding: &Reported,
+        finding: &Finding,
         item: &'a DecodedObject<'a>,
     ) -> Option<Self> {
         let rules = [&unknown_field::RULE, &misplaced_field::RULE, &invalid_provider_config::RULE];
@@ -122,7 +121,7 @@ impl<'a> UnknownKey<'a> {
     pub(super) fn suggest(&self, field: AbsentField) -> Option<String> {
         let name = self.path.last_name().to_owned();
         let unknown = self.section.to_unknown_field(&ShapeProblem {
-            kind: ShapeKind::UnknownField { name, owner: self.owner.name, crowd: false },
+            kind: ShapeKind::UnknownField { name, owner: self.owner.name, is_one_of_many: false },
             field: self.path.clone(),
             node: self.entry.value,
             key: Some(self.entry.key),

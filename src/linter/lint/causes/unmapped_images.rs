@@ -2,9 +2,9 @@
 
 use super::invalidation::{find_empty_list, find_machine_type, find_marked_path, find_pool};
 use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, element};
-use crate::base::reported::Reported;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::lint::relative_path;
 use crate::linter::rules::provider::unmapped_flavor;
@@ -20,7 +20,7 @@ pub(super) struct ImageEntry<'a> {
 
 impl<'a> ImageEntry<'a> {
     /// Returns the entry that `providerConfig` lacks according to an error.
-    pub(super) fn find_unmapped(error: &Reported, profile: &'a DecodedObject<'a>) -> Option<Self> {
+    pub(super) fn find_unmapped(error: &Finding, profile: &'a DecodedObject<'a>) -> Option<Self> {
         if let Some(list) =
             find_empty_list(error, profile).filter(|list| list.last_name() == "regions")
         {
@@ -40,7 +40,7 @@ impl<'a> ImageEntry<'a> {
     /// Returns the entry for which a pool finds no provider image. The version may be a default, so
     /// it is read where the finding labels it in a profile.
     pub(super) fn find_requested(
-        finding: &Reported,
+        finding: &Finding,
         lineage: &[&'a DecodedObject<'a>],
     ) -> Option<Self> {
         if finding.rule != no_artifact::RULE.name {

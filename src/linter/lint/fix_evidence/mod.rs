@@ -15,18 +15,17 @@ use self::sides::NameUses;
 use super::causes::{find_suggestion, is_structural};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::SubjectId;
+use crate::base::finding::{Finding, NameCandidate};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::{NameCandidate, Reported};
 
 /// Sets the fix of each finding.
-pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
+pub(super) fn decide_fixes(findings: &mut [Finding], snapshot: &Snapshot<'_>) {
     if !findings.iter().any(|finding| finding.candidate.is_some() || is_inferred(finding)) {
         return;
     }
     let mut objects = HashMap::new();
     for item in snapshot.input.all() {
-        objects.extend(item.known_subject().map(|subject| (SubjectId::new(subject), item)));
+        objects.extend(item.known_subject().map(|subject| (subject.id, item)));
     }
     let candidates = findings.iter().filter_map(|finding| finding.candidate.as_deref());
     let mut uses = NameUses::count(candidates, snapshot);
@@ -68,7 +67,7 @@ fn is_fix<'a>(
 
 /// Whether a fix adds or removes something because of other fields. With `wrokers`, a Shoot seems
 /// to have no workers, and such a fix would remove its networking.
-fn is_inferred(finding: &Reported) -> bool {
+fn is_inferred(finding: &Finding) -> bool {
     finding.fix.as_ref().is_some_and(|fix| !fix.safe)
         && !is_structural(finding)
         && find_suggestion(finding).is_none()

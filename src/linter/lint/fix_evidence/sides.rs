@@ -6,9 +6,9 @@ use super::definitions::Definition;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
+use crate::base::finding::NameCandidate;
 use crate::base::model::spelling::{Typo, classify_typo, has_known_word};
 use crate::base::model::version::Version;
-use crate::base::reported::NameCandidate;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// How often the names of the candidates occur.

@@ -21,9 +21,8 @@ use self::split_entries::{explain_split_entries, may_be_split};
 use super::SearchBudget;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::messages::{group_by_key, pluralize};
-use crate::base::finding::{Label, Severity};
+use crate::base::finding::{Finding, Label, Repair, Severity};
 use crate::base::message::Message;
-use crate::base::reported::{Repair, Reported};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::YamlDocument;
 use crate::linter::rules::provider::unwrapped_flavor;
@@ -45,7 +44,7 @@ enum Symptom {
 }
 
 impl Symptom {
-    fn of(finding: &Reported) -> Option<Self> {
+    fn of(finding: &Finding) -> Option<Self> {
         let unknown = [
             &unknown_field::RULE,
             &renamed_field::RULE,
@@ -67,7 +66,7 @@ impl Symptom {
 
 /// Rewords the findings that wrong indentation explains, and gives them a repair.
 pub(crate) fn explain_indentation<'f, 's: 'f>(
-    findings: &mut [Reported],
+    findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     budget: &SearchBudget,
 ) {
@@ -91,12 +90,12 @@ pub(crate) fn explain_indentation<'f, 's: 'f>(
     }
 }
 
-fn is_unexplained(finding: &Reported) -> bool {
+fn is_unexplained(finding: &Finding) -> bool {
     finding.fix.is_none() || finding.rule == unwrapped_flavor::RULE.name
 }
 
 fn explain_document(
-    findings: &mut [&mut Reported],
+    findings: &mut [&mut Finding],
     text: &str,
     document: &YamlDocument<'_>,
     budget: &SearchBudget,
@@ -159,7 +158,7 @@ fn explain_document(
 }
 
 /// Makes a syntax error or a duplicate key say which line is shifted.
-fn describe_cause(finding: &mut Reported, correction: &Correction, lines: &Lines<'_>) {
+fn describe_cause(finding: &mut Finding, correction: &Correction, lines: &Lines<'_>) {
     let Some(line) = lines.get(correction.shift.lines.start) else {
         return;
     };
@@ -169,7 +168,7 @@ fn describe_cause(finding: &mut Reported, correction: &Correction, lines: &Lines
 }
 
 /// Moves a finding from its symptom to the line that causes it, and labels the symptom.
-fn move_to_line(finding: &mut Reported, line: &Line<'_>) {
+fn move_to_line(finding: &mut Finding, line: &Line<'_>) {
     if is_in_line(finding, line) {
         return;
     }
@@ -184,7 +183,7 @@ fn move_to_line(finding: &mut Reported, line: &Line<'_>) {
 
 /// Rewords the finding in the shifted line. Returns `false` if there is none.
 fn describe_shifted_line(
-    findings: &mut [&mut Reported],
+    findings: &mut [&mut Finding],
     correction: &Correction,
     lines: &Lines<'_>,
 ) -> bool {
@@ -214,7 +213,7 @@ fn describe_shifted_line(
 
 /// Points from the finding in the line `target` to the shifted line, which has none.
 fn describe_other_line(
-    findings: &mut [&mut Reported],
+    findings: &mut [&mut Finding],
     target: usize,
     correction: &Correction,
     lines: &Lines<'_>,
@@ -238,11 +237,11 @@ fn describe_other_line(
     }
 }
 
-fn is_in_line(finding: &Reported, line: &Line<'_>) -> bool {
+fn is_in_line(finding: &Finding, line: &Line<'_>) -> bool {
     line.range().contains(&finding.place.span.range().start)
 }
 
-fn set_repair(finding: &mut Reported, correction: &Correction, lines: &Lines<'_>) {
+fn set_repair(finding: &mut Finding, correction: &Correction, lines: &Lines<'_>) {
     finding.help = Some(describe_shift("it", correction));
     finding.fix = None;
     finding.repair =

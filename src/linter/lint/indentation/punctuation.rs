@@ -2,14 +2,13 @@
 
 use super::lines::{DASH, Line, Lines};
 use super::{Symptom, move_to_line};
-use crate::base::finding::Edit;
-use crate::base::reported::{Repair, Reported};
+use crate::base::finding::{Edit, Finding, Repair};
 use crate::base::source::Span;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::yaml::duplicate_key;
 
 /// Gives a repair to each finding that a missing dash explains, and adds that dash to `lines`.
-pub(super) fn explain_missing_dashes(findings: &mut [&mut Reported], lines: &mut Lines<'_>) {
+pub(super) fn explain_missing_dashes(findings: &mut [&mut Finding], lines: &mut Lines<'_>) {
     for finding in findings {
         let index = lines.index_at(finding.place.span.range().start);
         let is_syntax_error = Symptom::of(finding) == Some(Symptom::Syntax);
@@ -37,7 +36,7 @@ pub(super) fn explain_missing_dashes(findings: &mut [&mut Reported], lines: &mut
 }
 
 /// Gives a repair to `name:value`, which is one text. The key below it is then a syntax error.
-pub(super) fn explain_missing_spaces(findings: &mut [&mut Reported], text: &str) {
+pub(super) fn explain_missing_spaces(findings: &mut [&mut Finding], text: &str) {
     for finding in findings.iter_mut().filter(|finding| finding.rule == wrong_type::RULE.name) {
         let range = finding.place.span.range();
         let first_line = text.get(range.clone()).and_then(|value| value.lines().next());

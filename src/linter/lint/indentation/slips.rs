@@ -6,8 +6,7 @@ use super::lines::{DASH, Line, Lines};
 use super::search::NEAR_LINES;
 use super::structure::Structure;
 use super::{MAX_SEARCHES, Symptom, move_to_line};
-use crate::base::finding::Edit;
-use crate::base::reported::{Repair, Reported};
+use crate::base::finding::{Edit, Finding, Repair};
 use crate::base::source::Span;
 use crate::linter::lint::SearchBudget;
 use crate::linter::rules::schema::misplaced_field;
@@ -31,11 +30,11 @@ struct Suspect<'s, 't> {
 
 /// Rewords the syntax error if a slip explains it, and returns whether one does.
 pub(super) fn explain_syntax_error(
-    findings: &mut [&mut Reported],
+    findings: &mut [&mut Finding],
     lines: &Lines<'_>,
     budget: &SearchBudget,
 ) -> bool {
-    let is_syntax_error = |finding: &Reported| Symptom::of(finding) == Some(Symptom::Syntax);
+    let is_syntax_error = |finding: &Finding| Symptom::of(finding) == Some(Symptom::Syntax);
     let Some(finding) =
         findings.iter_mut().find(|finding| is_syntax_error(finding) && finding.repair.is_none())
     else {
@@ -65,7 +64,7 @@ pub(super) fn explain_syntax_error(
 
 /// Rewords the unknown fields and values of the wrong type that a slip in their own line explains.
 pub(super) fn explain_decoding_errors(
-    findings: &mut [&mut Reported],
+    findings: &mut [&mut Finding],
     lines: &Lines<'_>,
     budget: &SearchBudget,
 ) {
@@ -93,7 +92,7 @@ pub(super) fn explain_decoding_errors(
 }
 
 impl Slip {
-    fn describe(self, finding: &mut Reported) {
+    fn describe(self, finding: &mut Finding) {
         let edits = vec![self.edit];
         // The message of a provider config says which one is rejected.
         if finding.rule == invalid_provider_config::RULE.name {

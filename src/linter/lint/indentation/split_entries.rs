@@ -6,9 +6,8 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::{Files, Symptom};
-use crate::base::finding::{Edit, ErrorType, Origin, Severity};
+use crate::base::finding::{Edit, ErrorType, Finding, Origin, Repair, Severity};
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::reported::{Repair, Reported};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{Place, Span};
 use crate::base::yaml::{NodeId, Tree};
@@ -27,7 +26,7 @@ struct SplitEntry<'t> {
 }
 
 /// Whether a finding says that an entry lacks something.
-pub(super) fn may_be_split(finding: &Reported) -> bool {
+pub(super) fn may_be_split(finding: &Finding) -> bool {
     if finding.severity != Severity::Error {
         // The webhook discards these flavors before they are validated.
         return finding.rule == overwritten_flavors::RULE.name;
@@ -43,7 +42,7 @@ pub(super) fn may_be_split(finding: &Reported) -> bool {
 }
 
 /// Makes one finding of each split entry mark the dash, and gives it a repair.
-pub(super) fn explain_split_entries(findings: &mut [Reported], files: &Files<'_, '_>) {
+pub(super) fn explain_split_entries(findings: &mut [Finding], files: &Files<'_, '_>) {
     let symptoms = findings.iter().filter(|finding| Symptom::of(finding).is_some());
     let undecodable: BTreeSet<Place> = symptoms.map(|finding| finding.place).collect();
     let mut splits = Vec::new();
@@ -76,7 +75,7 @@ pub(super) fn explain_split_entries(findings: &mut [Reported], files: &Files<'_,
     }
 }
 
-fn describe_split(finding: &mut Reported, split: &SplitEntry<'_>) {
+fn describe_split(finding: &mut Finding, split: &SplitEntry<'_>) {
     let key = split.key;
     finding.former = Some((finding.rule, finding.place));
     finding.place.span = split.key_span;

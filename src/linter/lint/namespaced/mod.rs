@@ -1,8 +1,6 @@
 //! Validates a NamespacedCloudProfile in the API server's order: first alone, then against its
 //! parent.
 
-mod released;
-
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -12,10 +10,9 @@ use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::{ParentIndex, ParentMatch, as_namespaced};
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::{self, Origin, Severity};
+use crate::base::finding::{self, Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Span};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
@@ -27,8 +24,6 @@ use crate::linter::rules::namespaced::view::{MergeResults, StoredNamespaced};
 use crate::linter::rules::{
     self, AdmissionView, NamespacedView, ParentContext, ProfileView, Rule, RuleCheck, ValidatedPart,
 };
-
-pub use released::{ChildFindings, validate_child};
 
 /// The admission step that rejects a NamespacedCloudProfile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,18 +38,23 @@ pub enum ChildAdmissionStep {
     Merged,
 }
 
-/// The working form of [`ChildFindings`].
+/// The findings, by stage.
 #[derive(Debug, Default)]
-pub(super) struct StagedFindings {
-    pub own: Vec<Reported>,
-    pub admission: Vec<Reported>,
-    pub afterwards: Vec<Reported>,
+pub struct StagedFindings {
+    /// From validating the object alone, including update checks.
+    pub own: Vec<Finding>,
+    /// From validating it against its parent.
+    pub admission: Vec<Finding>,
+    /// From the stages that the API server reaches only once those errors are fixed.
+    pub afterwards: Vec<Finding>,
+    /// The failing admission step. It is only reached if the object alone is valid.
     pub stage: Option<ChildAdmissionStep>,
 }
 
 impl StagedFindings {
-    /// See [`ChildFindings::deduplicated`].
-    pub(super) fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Reported> {
+    /// Combines the stages and drops findings that recur after merging. If the object alone is
+    /// invalid, admission errors are marked as deferred. `objects` is `[object, parent]`.
+    pub(super) fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
         let reported: HashSet<_> = self.own.iter().map(finding_identity).collect();
         let new = self
             .admission
@@ -64,12 +64,12 @@ impl StagedFindings {
             .own
             .iter()
             .any(|finding| finding.error_type.is_some() && finding.severity == Severity::Error);
-        let is_late = |finding: &Reported| {
+        let is_late = |finding: &Finding| {
             is_rejected
                 && finding.severity == Severity::Error
                 && finding.stage == Some(finding::Stage::Admission)
         };
-        let (late, new): (Vec<Reported>, Vec<Reported>) = new.partition(is_late);
+        let (late, new): (Vec<Finding>, Vec<Finding>) = new.partition(is_late);
         let mut findings = self.own;
         findings.extend(new);
         let rejected = RejectedValues::new(&findings, objects);
@@ -100,7 +100,7 @@ impl StagedFindings {
 }
 
 /// Drops the rejections that are not among the `certain` findings.
-fn drop_uncertain_rejections(findings: &mut Vec<Reported>, certain: &[Reported]) {
+fn drop_uncertain_rejections(findings: &mut Vec<Finding>, certain: &[Finding]) {
     let certain: HashSet<_> = certain.iter().map(finding_identity).collect();
     findings.retain(|finding| {
         let is_rejection = finding.severity == Severity::Error
@@ -111,7 +111,7 @@ fn drop_uncertain_rejections(findings: &mut Vec<Reported>, certain: &[Reported])
 
 /// Identifies a finding across stages. List indices differ between stages, and a missing field is
 /// reported at a sibling key, so this combines the location with the field name.
-fn finding_identity(finding: &Reported) -> (&'static str, Place, String) {
+fn finding_identity(finding: &Finding) -> (&'static str, Place, String) {
     let name = finding.field.last_name().to_owned();
     (finding.rule, finding.place, name)
 }
@@ -123,7 +123,7 @@ struct RejectedValues {
 }
 
 impl RejectedValues {
-    fn new(findings: &[Reported], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
+    fn new(findings: &[Finding], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
         let rejected = || findings.iter().filter(|finding| finding.error_type.is_some());
         // A missing field is reported at the entry's first key, which is not itself invalid.
         let places = rejected().map(|finding| finding.place);
@@ -141,7 +141,7 @@ impl RejectedValues {
         }
     }
 
-    fn covers(&self, finding: &Reported) -> bool {
+    fn covers(&self, finding: &Finding) -> bool {
         let value = (finding.place, finding.field.last_name().to_owned());
         self.values.contains(&value)
             || self.inside.iter().any(|spans| spans.strictly_contains(finding.place))
@@ -159,16 +159,27 @@ fn is_entry(place: Place, objects: [Option<&DecodedObject<'_>>; 2]) -> bool {
     owner.is_some_and(|item| item.document.tree.is_entry(place.span))
 }
 
+/// How much to validate. The default is everything, for an object that is sent.
 #[derive(Clone, Copy)]
-pub(super) struct ValidationMode {
+pub struct ValidationMode {
     /// An object that is not sent is validated although it equals the stored one, because its parent
     /// may have changed.
-    pub is_sent: bool,
-    pub purpose: Purpose,
+    pub(super) is_sent: bool,
+    pub(super) purpose: Purpose,
 }
 
-/// See [`validate_child`].
-pub(super) fn validate_in_stages<'a>(
+impl Default for ValidationMode {
+    fn default() -> Self {
+        Self { is_sent: true, purpose: Purpose::AllFindings }
+    }
+}
+
+/// Validates a NamespacedCloudProfile, as an update of `old` if given. `extension` is set if the
+/// parent's provider is supported.
+///
+/// The API server drops inactive versions unless the stored object has them. If the stored object
+/// is unknown, only errors that occur both with and without them are reported.
+pub fn validate_in_stages<'a>(
     item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
     extension: Option<&'a ProfileExtension<'a>>,
@@ -236,7 +247,7 @@ fn validate_operation<'a>(
     result
 }
 
-fn validate_alone(view: &NamespacedView<'_>) -> Vec<Reported> {
+fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     let item = view.item;
     let part = ValidatedPart::Namespaced { update: view.old.is_some() };
@@ -352,8 +363,8 @@ fn validate_with_parent<'a>(
 /// Drops the `later` errors in the merged spec that lie inside an invalid override.
 fn drop_errors_of_invalid_overrides(
     item: &DecodedObject<'_>,
-    findings: &[Reported],
-    later: &mut Vec<Reported>,
+    findings: &[Finding],
+    later: &mut Vec<Finding>,
 ) {
     let mut invalid = InvalidOverrides::default();
     for finding in findings.iter().chain(later.iter()) {
@@ -366,7 +377,7 @@ fn drop_errors_of_invalid_overrides(
 }
 
 /// Runs the rules that compare a child with its parent.
-fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Reported> {
+fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
     let own = view.own;
     let item = view.own.item;
     let parent_context = view
@@ -399,7 +410,7 @@ fn validate_unchanged<'a>(
     extension: Option<&'a ProfileExtension<'a>>,
     parent: Option<ParentMatch<'a, 'a>>,
     purpose: Purpose,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let view = AdmissionView::new(own, parent);
     let (Some(family), Some(extension)) = (&view.family, extension) else {
         return Vec::new();
@@ -429,7 +440,7 @@ fn run_effective_rules(
     matcher: &Matcher<'_, '_>,
     parent_context: ParentContext<'_>,
     purpose: Purpose,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let item = own.item;
     let profile = &family.new.merged.profile;
     let view = ProfileView {
@@ -463,7 +474,7 @@ fn run_spec_rules<'a>(
     vocabulary: &'a Vocabulary<'a>,
     part: ValidatedPart<'a>,
     parent_context: Option<ParentContext<'a>>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let item = own.item;
     let view = ProfileView {
@@ -524,7 +535,3 @@ impl SpanSet {
                 || here.is_some_and(|end| span.end < *end))
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ChildAdmissionStep as Stage, ChildFindings as Judged, validate_child as judge};

@@ -8,10 +8,9 @@ use super::{NeighborCheck, report_in};
 use crate::analysis::messages::{group_by_key, quoted, quoted_list};
 use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, has_placeholder};
 use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::source::Span;
 use crate::base::yaml::{self, NodeValue, ProblemKind};
 use crate::linter::rules::FindingBuilder;
@@ -33,7 +32,7 @@ struct UsedConfigMap<'a> {
     users: Vec<InputObject<'a>>,
 }
 
-pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let indexes = [&neighbors.manifests, &neighbors.stored];
     if indexes.iter().all(|index| index.of_kind(CONFIG_MAP).is_empty()) {
@@ -67,7 +66,7 @@ pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Repo
 fn report_in_shoots(
     check: NeighborCheck<'_, '_>,
     reference: ShootReference,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     for item in check.shoots {
         let shoot = InputObject::from(*item);

@@ -1,8 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::source::units::ApplyUnit;
 use crate::linter::rules::FindingBuilder;
 
@@ -35,7 +34,7 @@ pub(crate) fn report(
     steps: &[Vec<&DecodedObject<'_>>],
     needs_second_pass: bool,
     waits_for_status: bool,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let help = if waits_for_status {
         "Shoots are validated against the NamespacedCloudProfile's status, so wait until Gardener \
@@ -54,7 +53,7 @@ pub(crate) fn report(
 }
 
 /// Reports an object that the old profile admits and the new profile rejects.
-pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Reported>) {
+pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "{} is accepted with the old profile, but not with the new one",
         messages::describe_object(item)
@@ -70,10 +69,10 @@ pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Repo
 /// Without a `rejection`, that part is its profile.
 pub(crate) fn report_deadlock(
     item: &DecodedObject<'_>,
-    rejection: Option<&Reported>,
+    rejection: Option<&Finding>,
     reason: &str,
     help: &str,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let message = Message::new("the rest of the change has to be applied first, but is not")
         .append(format!(": {reason}"));
@@ -92,7 +91,7 @@ pub(crate) fn report_deadlock(
 }
 
 /// Reports an object whose unit never starts, because it is or waits for `unit`.
-pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Reported>) {
+pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Finding>) {
     let message = format!(
         "this object is never applied, because the dependencies of {} form a cycle",
         unit.id

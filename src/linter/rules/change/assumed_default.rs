@@ -1,7 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
+use crate::base::finding::Finding;
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::gardener::apply::PopulatedField;
 use crate::linter::rules::FindingBuilder;
 
@@ -22,7 +22,7 @@ pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     value: &str,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let message = Message::new(format!(
         "cpcap assumes that {} is {}",

@@ -1,7 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
+use crate::base::finding::Finding;
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -17,7 +17,7 @@ rule! {
 }
 
 /// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
-pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Reported>) {
+pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
     let message = Message::new("this change cannot be applied in any order").append(format!(
         ", because the updates to {} and to the objects that use it depend on each other",
         messages::describe_object(profile)

@@ -1,7 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
+use crate::base::finding::Finding;
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::apply_order::describe_steps;
 
@@ -32,9 +32,9 @@ pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
 /// Reports an object whose dry run fails with `rejection`, or because its profile is new.
 pub(crate) fn report(
     item: &DecodedObject<'_>,
-    rejection: Option<&Reported>,
+    rejection: Option<&Finding>,
     help: &str,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let report = match rejection {
         Some(rejection) => {

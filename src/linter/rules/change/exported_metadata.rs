@@ -1,8 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::gardener::apply::field_at;
 use crate::linter::rules::FindingBuilder;
 
@@ -24,7 +23,7 @@ pub(crate) fn report(
     export: Option<&DecodedObject<'_>>,
     is_new: bool,
     mode: ApplyMode,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let metadata = manifest.cursor().field("metadata");
     let mut add = |name: &str, is_rejected: bool, message: &str| {

@@ -1,11 +1,11 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::schema::{self, Omit};
 use crate::base::model::version::Version;
-use crate::base::reported::Reported;
 use crate::gardener::apply::{FieldConflict, VersionField, find_conflicts};
 use crate::linter::rules::FindingBuilder;
 
@@ -24,7 +24,7 @@ pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &str,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let is_rejected_downgrade = field.image.is_none()
         && matches!(
@@ -52,7 +52,7 @@ pub(crate) fn report(
 pub(crate) fn report_owned_fields(
     manifest: &DecodedObject<'_>,
     stored: Cursor<'_>,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     for conflict in find_conflicts(stored, manifest.cursor()) {
         let path = &conflict.path;

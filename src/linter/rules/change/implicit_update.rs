@@ -1,6 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, quoted};
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::gardener::apply::VersionField;
 use crate::linter::rules::FindingBuilder;
 
@@ -20,7 +20,7 @@ pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     [stored, resolved]: [&str; 2],
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let message = format!(
         "the next apply of {} changes {field} from {} to {}, outside the maintenance window. The \
@@ -37,7 +37,7 @@ pub(crate) fn report(
 }
 
 /// Explains the errors at a partial version that the manifest has not changed.
-pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Reported]) {
+pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Finding]) {
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(

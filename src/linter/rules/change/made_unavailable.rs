@@ -3,11 +3,10 @@ use std::collections::HashMap;
 use super::users;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::finding::ErrorType;
+use crate::base::finding::{ErrorType, Finding};
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
-use crate::base::reported::Reported;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
 
@@ -70,7 +69,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
 pub(crate) fn report_users<'a>(
     child: &'a DecodedObject<'a>,
     conflicts: &[UsageConflict<'a>],
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     for group in users::group_by_entry(conflicts) {
         let Some(first) = group.first() else { continue };

@@ -2,9 +2,8 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
-use crate::base::finding::ErrorType;
+use crate::base::finding::{ErrorType, Finding};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::secrets::{ManifestText, ValueContext};
 use crate::gardener::apply::{PopulatedField, Populator};
 use crate::linter::rules::FindingBuilder;
@@ -15,7 +14,7 @@ pub(crate) fn report_removal(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     stored: &str,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let name = field.path.rsplit('.').next().unwrap_or_default();
     let context = ValueContext::for_path(&field.path.into());
@@ -44,7 +43,7 @@ pub(crate) fn report_removal(
 pub(crate) fn report_replacement(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let message = Message::new(format!(
         "the Shoot was created without this field, so it has {}, which is immutable",

@@ -1,5 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -13,7 +13,7 @@ rule! {
     check: Apply,
 }
 
-pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Reported, out: &mut Vec<Reported>) {
+pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
     let message = format!(
         "this update is accepted, but applying the same manifest again will fail. The second \
          apply reports: {}",

@@ -3,9 +3,8 @@ use std::collections::HashSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{ErrorType, Origin, Severity};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::Reported;
 use crate::gardener::apply::{RepeatedKey, repeated_keys};
 use crate::linter::rules::FindingBuilder;
 
@@ -22,7 +21,7 @@ rule! {
 
 /// Reports repeated keys, given the object's other `findings`. Without server-side apply, keys that
 /// validation already reports are skipped.
-pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut Vec<Reported>) {
+pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut Vec<Finding>) {
     let is_rejected = mode.is_server_side();
     if !item.is_decoded()
         || mode == ApplyMode::Replace
@@ -47,8 +46,8 @@ const MERGED: &str =
     "a client-side update merges the two entries, and server-side apply rejects the manifest";
 
 /// Replaces the duplicate errors of a client-side update, which validation never sees.
-pub(crate) fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Reported>) {
-    let is_duplicate = |finding: &Reported| finding.error_type == Some(ErrorType::Duplicate);
+pub(crate) fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Finding>) {
+    let is_duplicate = |finding: &Finding| finding.error_type == Some(ErrorType::Duplicate);
     if !findings.iter().any(is_duplicate) {
         return;
     }

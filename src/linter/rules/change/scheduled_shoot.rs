@@ -5,9 +5,8 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
-use crate::base::finding::{ErrorType, Origin};
+use crate::base::finding::{ErrorType, Finding, Origin};
 use crate::base::model::cursor::Cursor;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::gardener::apply::field_at;
 use crate::linter::rules::FindingBuilder;
@@ -22,7 +21,7 @@ const CHECKS: &[(&str, FieldCheck)] = &[
     ("spec.dns.providers", check_primary_provider),
 ];
 
-pub(crate) fn report(shoots: Revisions<&DecodedObject<'_>>, out: &mut Vec<Reported>) {
+pub(crate) fn report(shoots: Revisions<&DecodedObject<'_>>, out: &mut Vec<Finding>) {
     if shoots.iter().any(|shoot| field_at(shoot.cursor(), "spec.seedName").is_set()) {
         return;
     }

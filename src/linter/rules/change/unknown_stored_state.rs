@@ -2,10 +2,10 @@ use std::collections::HashSet;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
+use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::base::source::Span;
 use crate::gardener::apply::StoredDependency;
 use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
@@ -22,7 +22,7 @@ rule! {
 }
 
 /// Reports an exported object that cannot be matched to exactly one manifest.
-pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Reported>) {
+pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "this `--stored` object was ignored, because several `--stored` files or several \
          manifests define {}",
@@ -39,7 +39,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
     old: &'a DecodedObject<'a>,
     new: &'a DecodedObject<'a>,
     now: Time,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let (ObjectSpec::NamespacedCloudProfile(before), ObjectSpec::NamespacedCloudProfile(after)) =
         (&old.body, &new.body)
@@ -63,7 +63,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
         .filter(|date| date.is_set())
         .map(|date| date.span)
         .collect();
-    let is_doubtful = |finding: &mut Reported| {
+    let is_doubtful = |finding: &mut Finding| {
         finding.stage.is_some()
             && finding.place.file == new.file
             && dates.contains(&finding.place.span)
@@ -90,7 +90,7 @@ pub(crate) fn report_dependency(
     shoot: &DecodedObject<'_>,
     dependency: StoredDependency,
     span: Span,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     const EXPORT: &str = "pass an export of the live Shoot with `--stored FILE`";
     let (field, message, help): (FieldPath, _, _) = match dependency {
@@ -143,8 +143,8 @@ pub(crate) fn report_dependency(
 /// Reports a `rejection` of a profile that rests on the assumed versions of its Shoots.
 pub(crate) fn report_assumed_version(
     profile: &DecodedObject<'_>,
-    rejection: &Reported,
-    out: &mut Vec<Reported>,
+    rejection: &Finding,
+    out: &mut Vec<Finding>,
 ) {
     let message = Message::new("a Shoot omits a version")
         .explain(format!("If it runs the default of the old profile, {}", rejection.message));

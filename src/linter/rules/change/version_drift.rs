@@ -2,8 +2,8 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{describe_object, quoted};
 use crate::analysis::namesakes::{UnmatchedShoot, advise_key, describe_candidates, lacks_name};
 use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
 use crate::base::model::version::Version;
-use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::base::source::units::UnitId;
 use crate::edit::replace_scalar;
@@ -26,7 +26,7 @@ pub(crate) fn report_actual(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     (export, stored): (&DecodedObject<'_>, &VersionField<'_>),
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let version = quoted(*stored.version);
     // The finding may move to a source line that several Shoots share.
@@ -72,7 +72,7 @@ pub(crate) fn report_placeholder(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &VersionField<'_>,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let message = format!(
         "the live Shoot runs version {} of {field}, and cpcap cannot tell whether the placeholder \
@@ -103,7 +103,7 @@ fn find_default(placeholder: &str) -> Option<&str> {
 pub(crate) fn report_unmatched(
     shoot: &UnmatchedShoot<'_>,
     sources: &Sources,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let manifest = shoot.manifest;
     // The syntax error already says that the document was not checked.
@@ -140,7 +140,7 @@ pub(crate) enum UncomparedReason<'a> {
 pub(crate) fn report_uncompared(
     export: &DecodedObject<'_>,
     reason: UncomparedReason<'_>,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     const SEPARATE: &str = "lint the manifests of one garden at a time, with its own live objects";
     let mut subject = describe_object(export);
@@ -215,7 +215,7 @@ pub(crate) fn report_likely(
     target: &str,
     mode: ApplyMode,
     sources: &Sources,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let effect = match (mode, field.image) {
         (ApplyMode::Server, _) => "fails with a field conflict",
@@ -243,7 +243,7 @@ pub(crate) fn report_self_healing(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     unit: &UnitId,
-    out: &mut Vec<Reported>,
+    out: &mut Vec<Finding>,
 ) {
     let effect = match field.image {
         Some(_) => "rolls the nodes back",

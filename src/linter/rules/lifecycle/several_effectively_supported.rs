@@ -4,7 +4,7 @@ use crate::analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::overlap::supported_overlaps_in;
+use crate::base::model::overlap::supported_overlaps;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
 use crate::gardener::capability::traits::list_features;
@@ -31,7 +31,7 @@ type Minor<'a, 't> = BTreeMap<Version<'t>, (usize, &'a ExpirableVersion<'t>)>;
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
     walk::version_lists(view.profile, |list, owner, versions| {
-        let rejected: HashSet<usize> = supported_overlaps_in(view.item.release(), versions, now, 0)
+        let rejected: HashSet<usize> = supported_overlaps(view.item.release(), versions, now, 0)
             .iter()
             .map(|overlap| overlap.subject)
             .collect();

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::limit::Limit;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::overlap::{OverlapReason, supported_overlaps_in};
+use crate::base::model::overlap::{OverlapReason, supported_overlaps};
 use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
@@ -22,7 +22,7 @@ const MAX_PEERS: usize = 20;
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let release = view.item.release();
     walk::version_lists(view, |list, owner, versions| {
-        for overlaps in supported_overlaps_in(release, versions, view.settings.now, MAX_PEERS) {
+        for overlaps in supported_overlaps(release, versions, view.settings.now, MAX_PEERS) {
             let Some(subject) = versions.get(overlaps.subject) else {
                 continue;
             };

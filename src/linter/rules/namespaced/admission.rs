@@ -37,7 +37,7 @@ pub(super) struct RejectedVersion<'v, K> {
 impl<'a> AdmissionView<'a> {
     /// Merges the profile into its parent and runs the admission checks.
     #[must_use]
-    pub fn new(own: &'a NamespacedView<'a>, parent: Option<ParentMatch<'a, 'a>>) -> Self {
+    pub(crate) fn new(own: &'a NamespacedView<'a>, parent: Option<ParentMatch<'a, 'a>>) -> Self {
         let family = parent.map(|parent_match| {
             let new = own.prepared.merge(parent_match.parent);
             let old =
@@ -87,7 +87,7 @@ impl<'a> AdmissionView<'a> {
 
     /// Visits the errors hidden behind the first rejected Kubernetes version: the other versions,
     /// then the images.
-    pub fn go_on(mut self, mut visit: impl FnMut(&Self)) {
+    pub(crate) fn go_on(mut self, mut visit: impl FnMut(&Self)) {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
             kubernetes::validate_versions(family, self.own.settings.now).skip(1).collect()
         });

@@ -9,7 +9,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place};
 use crate::linter::rules::{Invalidation, find_invalidation};
 
@@ -26,12 +25,12 @@ pub(crate) fn is_invalid_override(finding: &Finding) -> bool {
 #[derive(Default)]
 pub(crate) struct InvalidOverrides {
     /// The end of each version and its error, by the version's file and start.
-    versions: BTreeMap<(FileId, u32), (u32, Reported)>,
+    versions: BTreeMap<(FileId, u32), (u32, Finding)>,
 }
 
 impl InvalidOverrides {
     /// Records `finding`, which is about `child`, if it rejects an override.
-    pub(crate) fn add(&mut self, child: &DecodedObject<'_>, finding: &Reported) {
+    pub(crate) fn add(&mut self, child: &DecodedObject<'_>, finding: &Finding) {
         if !is_invalid_override(finding) {
             return;
         }
@@ -49,7 +48,7 @@ impl InvalidOverrides {
     }
 
     /// Returns the error of the override that contains `place`.
-    pub(crate) fn find(&self, place: Place) -> Option<&Reported> {
+    pub(crate) fn find(&self, place: Place) -> Option<&Finding> {
         let ((file, _), (end, error)) =
             self.versions.range(..=(place.file, place.span.start)).next_back()?;
         (*file == place.file && place.span.end <= *end).then_some(error)

@@ -62,7 +62,3 @@ pub(super) fn validate_versions(
         Some(KubernetesOverrideError { index, kind })
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{KubernetesOverrideError as Fault, KubernetesOverrideErrorKind as FaultKind};

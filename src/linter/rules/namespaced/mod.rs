@@ -1,12 +1,12 @@
 //! Rules for NamespacedCloudProfiles and their admission checks.
 
-pub mod admission;
+pub(crate) mod admission;
 pub(crate) mod invalid_overrides;
-pub mod kubernetes;
+pub(crate) mod kubernetes;
 mod override_diff;
 mod override_origins;
-pub mod overrides;
-pub mod view;
+pub(crate) mod overrides;
+pub(crate) mod view;
 
 mod ambiguous_parent;
 pub(super) mod changed_override;

@@ -28,7 +28,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let owner = VersionOwner::Image(*image.name);
         let list = path.field("versions");
         for (index, version) in image.versions.iter().enumerate() {
-            if !merge::says_more_than_a_date(version) {
+            if !merge::replaces_parent_version(version) {
                 let path = list.index(index);
                 check_override(owner, &version.expirable, &known, &path, reporter);
             }

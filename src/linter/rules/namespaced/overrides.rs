@@ -65,7 +65,7 @@ fn index_images<'v, 't>(
 
 /// Returns what each image entry adds to the parent.
 #[must_use]
-pub fn additions(family: &MergeResults<'_>) -> Vec<ImageAddition> {
+pub(crate) fn additions(family: &MergeResults<'_>) -> Vec<ImageAddition> {
     let parent = index_images(&family.parent.profile.machine_images);
     let addition = |image: &MachineImage<'_>| match parent.get(*image.name) {
         None => ImageAddition::Image,
@@ -181,7 +181,3 @@ fn validate_new_override<'a>(
         .then_some(ImageOverrideErrorKind::NoExpirationDate);
     fields.into_iter().flatten().chain(date).collect()
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{ImageOverrideError as Fault, ImageOverrideErrorKind as FaultKind};

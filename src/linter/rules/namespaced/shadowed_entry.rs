@@ -45,7 +45,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let is_inherited = |name| parent.machine_types.iter().any(|entry| *entry.name == name);
     let replaces_version = family.extended_images().any(|(_, image, old)| {
         let mut versions =
-            image.versions.iter().filter(|version| merge::says_more_than_a_date(version));
+            image.versions.iter().filter(|version| merge::replaces_parent_version(version));
         versions.any(|version| {
             old.versions.iter().any(|inherited| *inherited.version() == *version.version())
         })
@@ -77,7 +77,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let nameless = Spanned::new("", image.name.span);
         let own_entries = image.versions.iter().map(|element| {
             let named = after.version(*image.name, element);
-            if merge::says_more_than_a_date(element) {
+            if merge::replaces_parent_version(element) {
                 named
             } else {
                 NamedEntry { name: nameless, ..named }

@@ -1,5 +1,5 @@
+use crate::base::finding::MissingInput;
 use crate::base::model::object::ObjectKind;
-use crate::base::reported::MissingInput;
 use crate::linter::rules::shoot::unknown_profile::{report_nonexistent, suggest_input};
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 

@@ -56,7 +56,7 @@ impl<'a> NamespacedView<'a> {
     /// Compares the defaulted and prepared object with the defaulted stored one; absent and empty
     /// lists differ.
     #[must_use]
-    pub fn is_unchanged(&self) -> bool {
+    pub(crate) fn is_unchanged(&self) -> bool {
         let object = |item: &DecodedObject<'_>, dropped: Option<&DroppedVersions>| {
             merge::stored(item.raw(), dropped, SerializationPurpose::Compare)
         };
@@ -92,7 +92,3 @@ impl<'a> MergeResults<'a> {
         })
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::MergeResults as Family;

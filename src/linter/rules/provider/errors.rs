@@ -52,7 +52,3 @@ pub fn report_errors(view: &ProviderConfigView<'_>) -> Vec<(&'static Rule, Findi
     });
     reports.collect()
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::report_errors as all;

@@ -7,7 +7,7 @@ mod changed_setting;
 mod conflicting_settings;
 pub(super) mod disallowed_in_shoot;
 mod error_context;
-pub mod errors;
+pub(crate) mod errors;
 pub(super) mod excess_flavor;
 mod flavor_without_architecture;
 pub(crate) mod flavors_share_image;
@@ -27,7 +27,7 @@ pub(crate) mod missing_region;
 mod named_capabilities;
 mod names;
 mod networking_never_accelerated;
-pub mod no_artifact;
+pub(crate) mod no_artifact;
 mod no_bastion_artifact;
 pub(crate) mod not_in_child;
 pub(crate) mod not_in_profile;
@@ -58,7 +58,7 @@ pub(crate) mod unusable_zone;
 mod unused_entry;
 mod unused_setting;
 pub(crate) mod unwrapped_flavor;
-pub mod view;
+pub(crate) mod view;
 mod wrong_kind;
 
 use crate::base::model::path::FieldPath;
@@ -139,7 +139,3 @@ fn image_path(image: usize) -> FieldPath {
 fn entry_path((image, version): (usize, usize)) -> FieldPath {
     image_path(image).field("versions").index(version)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::errors as refusals;

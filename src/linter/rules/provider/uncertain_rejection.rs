@@ -12,9 +12,8 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Preview;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::gardener::apply::field_at;
 use crate::gardener::field_support::FieldSupport;
 use crate::gardener::shoot::validation::UncertainViolation;
@@ -37,7 +36,7 @@ pub(crate) fn report_violations(
     violations: &[UncertainViolation],
     item: &DecodedObject<'_>,
     old: Option<&DecodedObject<'_>>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     for violation in violations {
         report_violation(&violation.warning, item, old, false, findings);
@@ -51,9 +50,9 @@ pub(crate) fn report_violations(
 pub(crate) fn downgrade_profile_errors(
     item: &DecodedObject<'_>,
     old: Option<&DecodedObject<'_>>,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
-    let is_rejection = |finding: &Reported| {
+    let is_rejection = |finding: &Finding| {
         finding.origin == Origin::Provider
             && finding.severity == Severity::Error
             && !matches!(finding.field.last_name(), "apiVersion" | "kind")
@@ -72,7 +71,7 @@ pub(crate) fn downgrade_profile_errors(
             let same = |path| field_at(old.cursor(), path).same_as(field_at(item.cursor(), path));
             same("spec.providerConfig") && same("spec.machineImages")
         });
-    let is_replaced = |finding: &Reported| {
+    let is_replaced = |finding: &Finding| {
         let path = FieldPath::of(finding.field.below(&item.object.prefix).unwrap_or_default());
         let has_path = |item: &DecodedObject<'_>| {
             path.find_node(&item.document.tree, item.object.node).is_some()
@@ -96,7 +95,7 @@ pub(crate) fn downgrade_profile_errors(
     }
 }
 
-fn downgrade(finding: &mut Reported, unknown_field: &str) {
+fn downgrade(finding: &mut Finding, unknown_field: &str) {
     finding.rule = RULE.name;
     finding.origin = RULE.origin;
     finding.severity = RULE.severity;

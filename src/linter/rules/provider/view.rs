@@ -51,7 +51,7 @@ pub struct ProviderConfigView<'a> {
 impl<'a> ProviderConfigView<'a> {
     /// The provider's display name.
     #[must_use]
-    pub fn title(&self) -> &'static str {
+    pub(crate) fn title(&self) -> &'static str {
         self.provided.provider.title
     }
 
@@ -116,16 +116,4 @@ impl<'a> ProviderConfigView<'a> {
         let flavors = versions.flat_map(|version| version.capability_flavors.iter());
         flavors.map(|flavor| flavor.at).collect()
     }
-
-    /// Returns the errors that satisfy `wanted`.
-    pub fn faults_of(
-        &self,
-        wanted: impl Fn(&WebhookError<'a>) -> bool,
-    ) -> impl Iterator<Item = &'a WebhookError<'a>> {
-        self.faults.iter().filter(move |problem| wanted(problem))
-    }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::ProviderConfigView as ProvidedView;

@@ -1,6 +1,5 @@
 use crate::analysis::landscape::kustomize::PatchEvidence;
-use crate::base::finding::Severity;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Severity};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
 rule! {
@@ -37,7 +36,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Raises the notes on Shoot patches to warnings, because a patch can add an upgrade blocker.
-pub(crate) fn warn_about_unchecked_upgrade(findings: &mut [Reported]) {
+pub(crate) fn warn_about_unchecked_upgrade(findings: &mut [Finding]) {
     for finding in findings {
         if finding.rule == RULE.name && finding.subject.kind() == "Shoot" {
             finding.severity = Severity::Warning;

@@ -72,7 +72,7 @@ fn rule_for(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Ru
             &unknown_field::RULE
         }
         ShapeKind::UnknownField { .. } if location::is_unwrapped(view, problem) => return None,
-        ShapeKind::UnknownField { crowd: true, .. } => &unknown_field::RULE,
+        ShapeKind::UnknownField { is_one_of_many: true, .. } => &unknown_field::RULE,
         ShapeKind::UnknownField { .. } if lookup::correct_location(view, problem).is_some() => {
             &misplaced_field::RULE
         }

@@ -39,7 +39,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let mut present: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
     report_unconfirmed_fields(view, reporter);
     for problem in select_problems(view, &RULE) {
-        let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
+        let ShapeKind::UnknownField { name, is_one_of_many, .. } = &problem.kind else {
             continue;
         };
         if let Some(change) = find_field_change(view.item.object.kind.as_str(), &problem.field) {
@@ -63,7 +63,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             );
             continue;
         }
-        if *crowd {
+        if *is_one_of_many {
             let message = format!("`{name}` is one of many unknown fields");
             reporter.report(
                 FindingBuilder::new(problem.span, &problem.field, message)

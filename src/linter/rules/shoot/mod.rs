@@ -5,8 +5,8 @@ pub(crate) mod hazards;
 mod images;
 mod planned_updates;
 pub(super) mod versions;
-pub mod view;
-pub mod violations;
+pub(crate) mod view;
+pub(crate) mod violations;
 
 mod ambiguous_profile;
 pub(crate) mod bad_node_count;

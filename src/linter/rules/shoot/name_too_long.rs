@@ -5,8 +5,7 @@
 
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::SHOOT;
-use crate::base::finding::Severity;
-use crate::base::reported::Reported;
+use crate::base::finding::{Finding, Severity};
 
 rule! {
     name: "shoot/name-too-long",
@@ -19,12 +18,12 @@ rule! {
 }
 
 /// Whether a finding is the warning, which does not apply to a Shoot that exists.
-pub(crate) fn assumes_new_shoot(finding: &Reported) -> bool {
+pub(crate) fn assumes_new_shoot(finding: &Finding) -> bool {
     finding.severity == Severity::Warning && finding.rule == RULE.name
 }
 
 /// Whether a finding is that warning, and an export has the Shoot.
-pub(crate) fn is_refuted_by_export(finding: &Reported, neighbors: &Neighbors<'_>) -> bool {
+pub(crate) fn is_refuted_by_export(finding: &Finding, neighbors: &Neighbors<'_>) -> bool {
     if !assumes_new_shoot(finding) {
         return false;
     }

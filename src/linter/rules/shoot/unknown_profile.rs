@@ -1,12 +1,11 @@
 use crate::analysis::embedded::SYNCHRONIZED_HELP;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{MissingInput, Origin, Severity};
 use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::MissingInput;
 use crate::linter::rules::shoot::view::ProfileLookup;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
 

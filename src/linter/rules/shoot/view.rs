@@ -73,12 +73,12 @@ pub enum ProfileLookup<'a> {
 
 impl<'a> ShootView<'a> {
     /// All admission errors, in stage order.
-    pub fn faults(&self) -> impl Iterator<Item = &'a ShootError<'a>> {
+    pub(crate) fn faults(&self) -> impl Iterator<Item = &'a ShootError<'a>> {
         self.judged.faults()
     }
 
     #[must_use]
-    pub fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
+    pub(crate) fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
         if let ProfileLookup::Known(_, catalog) = self.profile { Some(catalog) } else { None }
     }
 
@@ -149,7 +149,7 @@ impl<'a> ShootView<'a> {
 
     /// The defaulted pool that an error refers to.
     #[must_use]
-    pub fn worker(&self, error: &ShootError<'_>) -> Option<&'a Worker<'a>> {
+    pub(crate) fn worker(&self, error: &ShootError<'_>) -> Option<&'a Worker<'a>> {
         self.judged.shoot.workers.get(error.worker?)
     }
 
@@ -305,7 +305,3 @@ impl<'a> ErrorView<'a> {
         edit::add_name_fix(report, self.item.text, old, value)
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{PlannedMaintenance as Planned, ProfileLookup as Profile};

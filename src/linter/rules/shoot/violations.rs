@@ -9,9 +9,8 @@ use super::{
     zone_without_subnet,
 };
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Edit, ErrorType, Origin, Severity, Stage};
+use crate::base::finding::{Edit, Finding, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
-use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::edit::{find_owner, remove_field, rename_key, scalar_to_reference};
 use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
@@ -46,28 +45,13 @@ fn rule_for(kind: ViolationKind) -> &'static Rule {
     }
 }
 
-/// The API server's name for the error type of a finding.
-///
-/// [`ErrorType`] is a released, exhaustive enum that lacks two of the server's types. The two
-/// rules that report them store the closest variant.
-#[must_use]
-pub fn error_type_name(rule: &str, error_type: Option<ErrorType>) -> Option<&'static str> {
-    if rule == too_many_volumes::RULE.name {
-        Some("FieldValueTooMany")
-    } else if rule == malformed_kubernetes_version::RULE.name {
-        Some("InternalError")
-    } else {
-        error_type.map(ErrorType::as_str)
-    }
-}
-
 /// Appends the finding for a violation. Upgrade blockers are errors if the user chose the target.
 pub(crate) fn report_violation(
     violation: &Violation,
     item: &DecodedObject<'_>,
     old: Option<&DecodedObject<'_>>,
     has_upgrade_target: bool,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let rule = rule_for(violation.kind);
     report_violation_as(rule, violation, item, old, has_upgrade_target, findings);
@@ -80,7 +64,7 @@ pub(crate) fn report_violation_as(
     item: &DecodedObject<'_>,
     old: Option<&DecodedObject<'_>>,
     has_upgrade_target: bool,
-    findings: &mut Vec<Reported>,
+    findings: &mut Vec<Finding>,
 ) {
     let report = FindingBuilder::new(violation.span, &violation.reported_path, &violation.message);
     let mut report = match violation.phase {

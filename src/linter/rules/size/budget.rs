@@ -8,17 +8,17 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses};
+use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::reported::Reported;
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::apply::defaults_size;
 
 /// Adds the size budget to the help of size findings. This needs all Shoots, which the rules
 /// themselves do not see.
-pub(crate) fn add_size_budgets(findings: &mut [Reported], snapshot: &Snapshot<'_>, now: Time) {
+pub(crate) fn add_size_budgets(findings: &mut [Finding], snapshot: &Snapshot<'_>, now: Time) {
     let mut uses = None;
     let rules = [near_limit::RULE.name, too_large::RULE.name];
     for finding in findings.iter_mut().filter(|finding| rules.contains(&finding.rule)) {

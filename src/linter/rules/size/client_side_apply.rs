@@ -1,7 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, Severity};
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 use super::measure::{ByteSize, LIMIT, is_small, report_size, stored_size};
@@ -38,7 +37,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Rejects a manifest that is applied client-side, if it is too large for that.
-pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Reported>) {
+pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     if let Some(size) = excessive_size(manifest) {
         let report = report_annotations_size(manifest, size)
             .severity(Severity::Error)

@@ -4,8 +4,8 @@ use super::{
     bad_key, bad_tag, not_finite_number, self_reference, syntax_error, unknown_anchor,
     unportable_syntax, unrendered_template,
 };
+use crate::base::finding::Finding;
 use crate::base::message::Message;
-use crate::base::reported::Reported;
 use crate::base::secrets::SecretSpans;
 use crate::base::source::Source;
 use crate::linter::rules::Rule;
@@ -23,7 +23,7 @@ static QUOTING_RULES: [&Rule; 8] = [
 ];
 
 /// Rewords the findings in the secret lines of `source`, and makes them point to no text.
-pub(crate) fn hide_secret_values(findings: &mut [Reported], source: &Source) {
+pub(crate) fn hide_secret_values(findings: &mut [Finding], source: &Source) {
     let mut secrets = None;
     for finding in findings {
         if QUOTING_RULES.iter().all(|rule| rule.name != finding.rule) {
@@ -39,7 +39,12 @@ pub(crate) fn hide_secret_values(findings: &mut [Reported], source: &Source) {
         if !places.any(|place| is_secret(place.span.start)) {
             continue;
         }
+        let marked = source.text().get(finding.place.span.range()).unwrap_or_default();
         let problem = if finding.rule == unrendered_template::RULE.name {
+            // The message about ciphertext quotes nothing.
+            if marked.starts_with("ENC[") {
+                continue;
+            }
             "this line has template syntax"
         } else {
             finding.help = Some(

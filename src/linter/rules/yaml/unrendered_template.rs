@@ -1,9 +1,8 @@
 use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
 use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::analysis::messages::pluralize;
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, MissingInput, Severity};
 use crate::base::message::Message;
-use crate::base::reported::{MissingInput, Reported};
 use crate::base::source::Sources;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
@@ -22,7 +21,7 @@ rule! {
 pub(crate) const CHART_HELP: &str = "run `cpcap init` to set up its rendering";
 
 /// Replaces the advice in the templates of a chart, whose values would bypass it.
-pub(crate) fn advise_on_charts(findings: &mut [Reported], sources: &Sources) {
+pub(crate) fn advise_on_charts(findings: &mut [Finding], sources: &Sources) {
     for finding in findings.iter_mut().filter(|finding| finding.missing_input.is_some()) {
         if finding.rule == RULE.name && sources.get(finding.place.file).is_chart_template {
             finding.help = Some(format!("this file belongs to a Helm chart; {CHART_HELP}"));

@@ -7,8 +7,8 @@ use super::landscapes::{LandscapeProfile, ProfileManifest};
 use crate::analysis::messages::{self, group_by_key, image_version, pluralize, quoted};
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::ProviderRules;
+use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
-use crate::base::reported::Reported;
 use crate::base::yaml::template;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::lookup::references::{
@@ -62,7 +62,7 @@ struct Mismatch<'a> {
 pub(super) fn compare_images<'a>(
     profile: &LandscapeProfile<'a>,
     others: &[LandscapeProfile<'a>],
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let edited = ImageIndex::new(*profile);
     if !edited.images.iter().any(|image| image.is_new) {
         return Vec::new();

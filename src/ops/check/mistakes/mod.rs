@@ -13,7 +13,7 @@ use super::CheckRequest;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
-use crate::base::reported::Reported;
+use crate::base::finding::Finding;
 use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 use crate::linter::rules::{self, FindingBuilder, Rule};
@@ -25,10 +25,10 @@ pub(crate) use landscapes::LandscapeFiles;
 /// What the other landscapes reveal about the change to one.
 #[derive(Default)]
 pub(crate) struct LandscapeMistakes {
-    warnings: Vec<Reported>,
+    warnings: Vec<Finding>,
     skipped_stages: Vec<SkippedStage>,
     /// The versions whose previous stage is not in the input.
-    unchecked: Vec<(String, Reported)>,
+    unchecked: Vec<(String, Finding)>,
 }
 
 impl LandscapeMistakes {
@@ -36,9 +36,9 @@ impl LandscapeMistakes {
     pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
         profiles::point_at_changed_architectures(assessment);
         let find_mistake =
-            |finding: &Reported| LikelyMistake::from_finding(finding, request.sources);
+            |finding: &Finding| LikelyMistake::from_finding(finding, request.sources);
         let identify =
-            |finding: &Reported| (finding.place, find_mistake(finding).map(|mistake| mistake.kind));
+            |finding: &Finding| (finding.place, find_mistake(finding).map(|mistake| mistake.kind));
         let linted = list_findings(assessment, [Category::Error, Category::Warning]);
         let reported: HashSet<_> = linted.map(identify).collect();
         let mut mistakes = Vec::new();
@@ -90,7 +90,7 @@ impl LandscapeMistakes {
 fn list_findings<'a, const N: usize>(
     assessment: &'a Assessment<'_>,
     categories: [Category; N],
-) -> impl Iterator<Item = &'a Reported> {
+) -> impl Iterator<Item = &'a Finding> {
     assessment.items.iter().filter_map(move |item| match &item.content {
         ItemContent::Finding(finding) if categories.contains(&item.category) => Some(&**finding),
         _ => None,
@@ -98,7 +98,7 @@ fn list_findings<'a, const N: usize>(
 }
 
 /// Applies the rule selection, severities and suppressions, as `lint` does.
-fn apply_settings(mut warnings: Vec<Reported>, request: CheckRequest<'_>) -> Vec<Reported> {
+fn apply_settings(mut warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<Finding> {
     let sources = request.sources;
     let settings = request.settings;
     let used: HashSet<_> = warnings.iter().map(|finding| finding.place.file).collect();
@@ -125,7 +125,7 @@ fn build_warning(
     rule: &'static Rule,
     profile: &DecodedObject<'_>,
     report: FindingBuilder,
-) -> Option<Reported> {
+) -> Option<Finding> {
     let mut findings = Vec::new();
     rule.object_reporter(profile, &mut findings).report(report);
     findings.pop()

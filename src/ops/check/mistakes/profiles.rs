@@ -11,11 +11,10 @@ use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
 use crate::compare::plan::LossOwner;
 use crate::compare::plan::MergedProfiles;
-use crate::compare::plan::{ChangeState, ComparedObject, Comparison};
+use crate::compare::plan::{ChangeState, ChangedObject, Comparison};
 use crate::compare::verdict::{Assessment, GapSubject, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -38,22 +37,22 @@ const NAMED_SHOOTS: usize = 3;
 /// Collects what `find` reports for each changed profile that has machine types of its own.
 fn review_machine_types(
     comparison: &Comparison<'_>,
-    find: impl Fn(ComparedObject<'_>, &CloudProfile<'_>, MergedProfiles<'_>) -> Option<Vec<Reported>>,
-) -> Vec<Reported> {
-    let review = |object: ComparedObject<'_>| {
+    find: impl Fn(&ChangedObject<'_>, &CloudProfile<'_>, MergedProfiles<'_>) -> Option<Vec<Finding>>,
+) -> Vec<Finding> {
+    let review = |object: &ChangedObject<'_>| {
         let written = object.item.body.profile().filter(|spec| !spec.machine_types.is_empty())?;
-        object.details.with_profiles(&object, |profiles| find(object, written, profiles))
+        object.with_profiles(|profiles| find(object, written, profiles))
     };
-    comparison.objects().filter_map(review).flatten().collect()
+    comparison.objects.iter().filter_map(review).flatten().collect()
 }
 
-pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Reported> {
+pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Finding> {
     review_machine_types(comparison, |object, written, profiles| {
         let old = profiles.transpose()?.old;
         let provider = *old.profile.provider_type;
         let hardware = object.item.hardware(&old.profile);
         let mut users: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-        for change in &object.details.changes {
+        for change in &object.impacts {
             if let Some(entry) = &change.entry
                 && (change.kind(), entry.list)
                     == (ImpactKind::Changed, ImpactEntryKind::MachineType)
@@ -87,7 +86,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Rep
     })
 }
 
-pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Reported> {
+pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Finding> {
     review_machine_types(comparison, |object, written, profiles| {
         if object.state == ChangeState::Same {
             return None;
@@ -105,13 +104,13 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
     })
 }
 
-pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
-    let review = |object: ComparedObject<'_>| {
+pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Finding> {
+    let review = |object: &ChangedObject<'_>| {
         if object.state == ChangeState::Same {
             return None;
         }
         let written = object.item.body.profile()?;
-        let losses = object.details.list_losses_of(&LossOwner::PairRule).into_iter();
+        let losses = object.list_losses_of(&LossOwner::PairRule).into_iter();
         let reports = losses.filter_map(|lost| {
             let machine_types = lost.profile.list_machine_types(lost.machine_types.iter().copied());
             unbootable_pair::report(
@@ -122,23 +121,23 @@ pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> V
         });
         let mut reports: Vec<_> = reports.collect();
         if object.state == ChangeState::Added && !written.machine_types.is_empty() {
-            reports = object.details.with_profiles(&object, |profiles| {
+            reports = object.with_profiles(|profiles| {
                 Some(unbootable_pair::check_new_profile(profiles.new?, written, now))
             })?;
         }
         let warn = |report| build_warning(&unbootable_pair::RULE, object.item, report);
         Some(reports.into_iter().filter_map(warn).collect::<Vec<_>>())
     };
-    comparison.objects().filter_map(review).flatten().collect()
+    comparison.objects.iter().filter_map(review).flatten().collect()
 }
 
 /// Covers the NamespacedCloudProfiles that are not among the `linted` files, such as those of an export.
 pub(super) fn find_project_types_without_image(
     comparison: &Comparison<'_>,
     linted: &[InputFile],
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let linted: HashSet<_> = linted.iter().map(|input| input.file).collect();
-    let lost = comparison.details.iter().flat_map(|details| &details.projects.without_image);
+    let lost = comparison.objects.iter().flat_map(|object| &object.projects.without_image);
     let warnings =
         lost.filter(|(child, _)| !linted.contains(&child.file)).filter_map(|(child, name)| {
             let (span, path) =
@@ -149,9 +148,9 @@ pub(super) fn find_project_types_without_image(
     warnings.collect()
 }
 
-pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
+pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Finding> {
     let mut warnings = Vec::new();
-    for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
+    for object in comparison.objects.iter().filter(|object| object.state != ChangeState::Same) {
         let Some(written) = object.item.body.profile() else {
             continue;
         };
@@ -160,7 +159,7 @@ pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time)
             continue;
         }
         let is_added = |name: &str| added.contains(name);
-        let found = object.details.with_profiles(&object, |profiles| {
+        let found = object.with_profiles(|profiles| {
             let new = profiles.new?;
             let mut found = find_unverified(object.item, &new.profile, is_added);
             let reports = unusual_machine_type::check(new, written, &added, now);
@@ -178,7 +177,7 @@ fn find_unverified<'a>(
     item: &'a DecodedObject<'a>,
     profile: &'a CloudProfile<'a>,
     is_added: impl Fn(&str) -> bool,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let hardware = item.hardware(profile);
     let written =
         item.body.profile().into_iter().flat_map(|spec| spec.machine_types.iter().enumerate());
@@ -192,13 +191,13 @@ fn find_unverified<'a>(
 }
 
 fn list_added_machine_types<'a>(
-    object: ComparedObject<'a>,
+    object: &'a ChangedObject<'a>,
     written: &CloudProfile<'a>,
 ) -> HashSet<&'a str> {
     if object.state == ChangeState::Added {
         return written.machine_types.iter().map(|machine| *machine.name).collect();
     }
-    let additions = object.details.changes.iter().filter(|change| {
+    let additions = object.impacts.iter().filter(|change| {
         (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::MachineType))
     });
     additions.flat_map(|change| change.machine_types.clone()).collect()
@@ -215,7 +214,7 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
         if finding.rule != implausible_machine_type::RULE.name || finding.related.len() != 1 {
             continue;
         }
-        let changed = comparison.objects().find_map(|object| {
+        let changed = comparison.objects.iter().find_map(|object| {
             let [old, new] = object.profiles?;
             if object.item.object.kind != ObjectKind::CloudProfile
                 || finding.subject != *object.item.subject()
@@ -240,7 +239,7 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
                 .then(|| (*index, (*member.name).to_owned()))
         });
         if let Some((index, name)) = changed {
-            let Finding { place, related, .. } = &mut ***finding;
+            let Finding { place, related, .. } = &mut **finding;
             std::mem::swap(place, &mut related[0].place);
             finding.field = FieldPath::from("spec.machineTypes").index(index).field("name");
             finding.value = Some(name);
@@ -261,9 +260,9 @@ fn read_architecture<'t>(machine_type: &MachineType<'t>) -> &'t str {
 pub(super) fn find_empty_regions(
     assessment: &Assessment<'_>,
     mistakes: &mut Vec<LikelyMistake>,
-) -> Vec<Reported> {
+) -> Vec<Finding> {
     let mut warnings = Vec::new();
-    for object in assessment.comparison.objects() {
+    for object in &assessment.comparison.objects {
         let Some([old, new]) = object.profiles else {
             continue;
         };

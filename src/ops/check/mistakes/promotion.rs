@@ -14,7 +14,6 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::reported::Reported;
 use crate::compare::verdict::SkippedStage;
 use crate::gardener::capability::traits;
 use crate::gardener::maintenance::just_after;
@@ -188,13 +187,12 @@ impl<'a> Promotion<'a> {
                     "{}, but the earlier stage {stage} is not in the input",
                     self.describe()
                 );
-                let finding =
-                    self.build_finding(UNCHECKED_PROMOTION, message).map(|base| Finding {
-                        help: Some(
-                            "check all landscapes of `check.promotion-order` together".to_owned(),
-                        ),
-                        ..base
-                    });
+                let finding = Finding {
+                    help: Some(
+                        "check all landscapes of `check.promotion-order` together".to_owned(),
+                    ),
+                    ..self.build_finding(UNCHECKED_PROMOTION, message)
+                };
                 return mistakes.unchecked.push((self.name(), finding));
             }
             let Some(other) = others.iter().find(|other| {
@@ -228,20 +226,18 @@ impl<'a> Promotion<'a> {
         }
     }
 
-    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Reported {
+    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Finding {
         let manifest = self.profile.new;
         let place = manifest.place(self.entry.version.span);
-        Reported::without_rule(code, Severity::Warning, Origin::Change, place, message).map(
-            |base| Finding {
-                subject: Arc::clone(manifest.item.subject()),
-                anchor: format!("promotion {}", self.name()),
-                ..base
-            },
-        )
+        Finding {
+            subject: Arc::clone(manifest.item.subject()),
+            anchor: format!("promotion {}", self.name()),
+            ..Finding::without_rule(code, Severity::Warning, Origin::Change, place, message)
+        }
     }
 
     /// Without a configured order, warns about a preview in a landscape that may be an earlier stage.
-    fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<Reported> {
+    fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<Finding> {
         let stage = guess_stage(self.profile.landscape);
         let mut bases = others.iter().filter_map(|other| other.old);
         let is_under_way = bases.any(|base| self.is_released_in(base));

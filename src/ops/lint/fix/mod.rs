@@ -20,7 +20,7 @@ use crate::linter::lint::{LintOutcome, SearchBudget};
 use crate::ops::lint::run::LintFiles;
 
 pub use crate::edit::patch::Patch;
-pub use crate::edit::verify::is_kept;
+pub(crate) use crate::edit::verify::is_kept;
 use dependencies::FileDependencies;
 pub(crate) use draft_names::is_draft_name;
 use regressions::RegressionIndex;
@@ -63,6 +63,7 @@ impl<'a> FixJob<'a> {
 
 /// The fixed files and their remaining findings.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct FixResult {
     /// All files, with unchanged IDs.
     pub sources: Sources,
@@ -79,14 +80,13 @@ impl FixResult {
 
     /// Updates the remaining findings after an edit of `sources`.
     pub(crate) fn lint_again(&mut self, job: FixJob<'_>) {
-        self.outcome =
-            job.lint_files(&self.sources, &SearchBudget::default()).lint(None).into_outcome();
+        self.outcome = job.lint_files(&self.sources, &SearchBudget::default()).lint(None);
     }
 
     /// Links the remaining findings to their causes, for a report.
     pub(crate) fn trace_causes(&mut self, job: FixJob<'_>, budget: &SearchBudget) {
         if !self.fixed.is_empty() && !self.outcome.findings.is_empty() {
-            self.outcome = job.lint_files(&self.sources, budget).lint(None).into_outcome();
+            self.outcome = job.lint_files(&self.sources, budget).lint(None);
         }
     }
 
@@ -585,7 +585,3 @@ fn find_passing_subset<'f>(
     }
     kept
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{FixJob as Job, FixResult as Fixed};

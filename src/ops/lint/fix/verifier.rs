@@ -50,7 +50,7 @@ impl<'a> FixVerifier<'a> {
         if !outcome.findings.iter().any(is_revealed) {
             return outcome;
         }
-        let mut traced = job.lint_files(sources, self.budget).lint(None).into_outcome();
+        let mut traced = job.lint_files(sources, self.budget).lint(None);
         self.remember_causes(&traced);
         limit_to_origins(&mut traced, sources);
         traced
@@ -80,9 +80,9 @@ impl<'a> FixVerifier<'a> {
                 }
             }
         }
-        let mut outcome = run.into_outcome();
-        limit_to_origins(&mut outcome, sources);
-        outcome
+        run.recount();
+        limit_to_origins(&mut run, sources);
+        run
     }
 }
 

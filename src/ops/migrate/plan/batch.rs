@@ -3,7 +3,7 @@
 
 use std::cell::OnceCell;
 
-use super::{MigrationRun, ParentIndex, identify};
+use super::{MigrationRun, ParentIndex};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
 use crate::analysis::messages;
@@ -21,13 +21,13 @@ use crate::ops::migrate::family::{
 use crate::ops::migrate::flavor_labels::label_flavors;
 use crate::ops::migrate::flavor_values::LabelSources;
 use crate::ops::migrate::merge_versions::merge_variant_versions;
-use crate::ops::migrate::pairs::{PairSummary, VerificationOptions};
+use crate::ops::migrate::pairs::VerificationOptions;
 use crate::ops::migrate::selection::{SelectedCapabilities, build_profile_key};
 use crate::ops::migrate::stages::plan_stages;
 use crate::ops::migrate::suggest::VersionMerge;
 use crate::ops::migrate::types::ProfileMigration;
 use crate::ops::migrate::verification::{
-    VerificationRequest, VerifiedMigration, verify_migrations,
+    MigrationVerification, VerificationRequest, verify_migrations,
 };
 use crate::ops::migrate::{MigrationStep, MigrationSteps, migrate_profile};
 
@@ -84,7 +84,7 @@ impl Draft<'_> {
     }
 }
 
-type MigrationResult = Result<(ProfileMigration, PairSummary), MigrationFailure>;
+type MigrationResult = Result<ProfileMigration, MigrationFailure>;
 
 /// Fails if a selected suggestion is ambiguous.
 fn require_applicable(
@@ -132,8 +132,7 @@ impl MigrationRun<'_> {
             for (input, result) in self.verify_drafts(drafts) {
                 match result {
                     Err(reason) => self.plan.refused.push((input, reason)),
-                    Ok((migration, pairs)) => {
-                        self.pairs.insert(identify(&migration), pairs);
+                    Ok(migration) => {
                         if let Some(text) = &migration.migrated.text {
                             self.plan.texts[input].clone_from(text);
                         }
@@ -172,7 +171,7 @@ impl MigrationRun<'_> {
         for (&(input, start), file) in batch.locations.iter().zip(&batch_files) {
             let items = objects.get(&file.file).map_or(&[][..], Vec::as_slice);
             let mut positions = (start..items.len()).filter(|index| {
-                items[*index].object.kind == kind && self.options.selects(items[*index])
+                items[*index].object.kind == kind && self.request.selects(items[*index])
             });
             let Some(position) = positions.next() else { continue };
             remaining.extend(positions.next().map(|next| (input, next)));
@@ -191,10 +190,10 @@ impl MigrationRun<'_> {
         drafts
     }
 
-    fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<VerifiedMigration>> {
+    fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<MigrationVerification>> {
         let options = VerificationOptions {
-            images: self.options.images,
-            omits_harmless: self.options.omits_harmless,
+            images: self.request.images,
+            omits_harmless: self.request.omits_harmless,
         };
         verify_migrations(
             requests,
@@ -212,7 +211,7 @@ impl MigrationRun<'_> {
         let mut proofs = self.verify(&Vec::from_iter(requests)).into_iter();
         let mut complete = |draft: Draft<'_>| {
             if draft.request().is_none() {
-                return Ok((draft.migration, PairSummary::default()));
+                return Ok(draft.migration);
             }
             let mut migration = draft.migration;
             let text = migration.migrated.text.as_deref();
@@ -228,8 +227,8 @@ impl MigrationRun<'_> {
                     )));
                 }
             };
-            migration.proof = Some(verified.proof);
-            Ok((migration, verified.pairs))
+            migration.proof = Some(verified);
+            Ok(migration)
         };
         drafts.into_iter().map(|(input, draft)| (input, draft.and_then(&mut complete))).collect()
     }
@@ -316,7 +315,7 @@ impl MigrationRun<'_> {
         };
         // A legacy child gets the same values as if it had been migrated with its parent.
         let infers_values =
-            !self.options.only_drops_legacy() || has_unmigrated_entries(item, migrated_parent);
+            !self.request.only_drops_legacy() || has_unmigrated_entries(item, migrated_parent);
         let options = CapabilityOptions { infers_values, ..selected.options.clone() };
         let migrate = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
@@ -331,7 +330,7 @@ impl MigrationRun<'_> {
             let edited = EditedProfile { original, position, current };
             let parent = migrated_parent.map(|migrated| &migrated.parent.profile);
             let sources =
-                LabelSources { assignments: self.options.images, selected, parent, rules };
+                LabelSources { assignments: self.request.images, selected, parent, rules };
             let result = label_flavors(result, edited, item, sources)?;
             match chosen {
                 Some(chosen) => merge_variant_versions(result, chosen, edited),
@@ -339,17 +338,17 @@ impl MigrationRun<'_> {
             }
         };
         let mut steps = MigrationSteps::from(MigrationStep::ALL);
-        if !self.options.request.drop_legacy {
+        if !self.request.drop_legacy {
             steps.remove(&MigrationStep::Finish);
         }
         let mut migrated = migrate(&steps)?;
         self.require_valid_profile(batch, input, item, origin)?;
         let mut stage = None;
         let mut stored = original.text.to_owned();
-        if let Some(last) = self.options.request.stage {
+        if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
                 let proofs = self.verify(&[inputs.request(stored, after)]);
-                matches!(&proofs[..], [Some(verified)] if verified.proof.holds_as_update())
+                matches!(&proofs[..], [Some(verified)] if verified.holds_as_update())
             };
             let (planned, changes, previous) = plan_stages(last, current, migrate, is_accepted)?;
             stage = Some(planned);
@@ -388,7 +387,7 @@ impl MigrationRun<'_> {
             (ObjectSpec::CloudProfile(profile), _) => profile.machine_capabilities.is_empty(),
             (_, parent) => parent.is_some_and(|parent| parent.is_legacy),
         };
-        if self.options.request.force || !is_legacy {
+        if self.request.force || !is_legacy {
             return Ok(());
         }
         let around = match parent.map(|parent| (parent.input, parent.file)) {

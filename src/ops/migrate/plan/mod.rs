@@ -10,17 +10,13 @@ use super::documents::{FileRevision, MigrationInputs, SplitDocuments};
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, OriginalParent};
 use super::image_options::validate_image_assignments;
-use super::pairs::PairSummary;
 use super::pools::verify_pools;
-use super::progress::review_progress;
 use super::selection::{
     MigratedProfileKey, SelectedCapabilities, list_known_capabilities, record_users,
     select_capabilities,
 };
 use super::suggest::VersionMerge;
-use super::types::{
-    DetailedPlan, MigrationOptions, MigrationPlan, MigrationRequest, ProfileMigration,
-};
+use super::types::{MigrationPlan, MigrationRequest};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::messages;
@@ -31,58 +27,13 @@ use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Source};
 
-/// Migrates all CloudProfiles of the inputs, and then all NamespacedCloudProfiles.
-///
-/// ```
-/// use cpcap::config::Settings;
-/// use cpcap::landscape::InputFile;
-/// use cpcap::migrate::{MigrationRequest, MigrationInputs, plan_migration};
-/// use cpcap::model::time::Time;
-/// use cpcap::source::{Source, Sources};
-///
-/// let text = "apiVersion: core.gardener.cloud/v1beta1
-/// kind: CloudProfile
-/// metadata: {name: local}
-/// spec:
-///   type: local
-///   regions: [{name: local}]
-///   kubernetes: {versions: [{version: 1.33.2}]}
-///   machineTypes: [{name: m, cpu: '2', gpu: '0', memory: 8Gi}]
-///   machineImages: [{name: linux, versions: [{version: 1.0.0}]}]
-///   providerConfig:
-///     apiVersion: local.provider.extensions.gardener.cloud/v1alpha1
-///     kind: CloudProfileConfig
-///     machineImages: [{name: linux, versions: [{version: 1.0.0, image: a}]}]
-/// ";
-/// let mut sources = Sources::default();
-/// let inputs = [InputFile { file: sources.add(Source::new("profile.yaml", text)), fault: None }];
-/// let texts = MigrationInputs { sources: &sources, inputs: &inputs, context: &[] };
-/// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-/// let plan = plan_migration(texts, MigrationRequest::default(), &settings).unwrap();
-/// assert!(plan.texts[0].contains("machineCapabilities:"));
-/// assert!(plan.profiles[0].proof.is_some() && plan.profiles[0].holds());
-/// ```
-///
-/// # Errors
-/// Fails if the options do not match the profiles.
-pub fn plan_migration(
+/// Migrates all CloudProfiles of the inputs, and then all NamespacedCloudProfiles. Fails if the request
+/// does not match the profiles.
+pub(crate) fn plan_migration(
     texts: MigrationInputs<'_>,
     request: MigrationRequest<'_>,
     settings: &Settings,
 ) -> Result<MigrationPlan, MigrationErrorMessage> {
-    let options = MigrationOptions { request, ..MigrationOptions::default() };
-    let DetailedPlan { mut plan, .. } = plan_with_details(texts, options, settings)?;
-    review_progress(&mut plan, texts, options, settings, None);
-    Ok(plan)
-}
-
-/// Like [`plan_migration`], before [`review_progress`] completes the advice.
-pub(crate) fn plan_with_details(
-    texts: MigrationInputs<'_>,
-    options: MigrationOptions<'_>,
-    settings: &Settings,
-) -> Result<DetailedPlan, MigrationErrorMessage> {
-    let request = options.request;
     let units = SplitDocuments::new(texts.sources, texts.inputs);
     let mut run = MigrationRun {
         documents: MigrationInputs {
@@ -91,8 +42,7 @@ pub(crate) fn plan_with_details(
             context: texts.context,
         },
         units: &units,
-        options,
-        pairs: HashMap::new(),
+        request,
         settings,
         requirements: BTreeMap::new(),
         selected: BTreeMap::new(),
@@ -108,6 +58,8 @@ pub(crate) fn plan_with_details(
             profiles: Vec::new(),
             pools: None,
             refused: Vec::new(),
+            harmed_children: Vec::new(),
+            variant_switches: Vec::new(),
         },
     };
     let known = run.resolve_parents(texts).map_err(|failure| failure.to_string())?;
@@ -122,9 +74,6 @@ pub(crate) fn plan_with_details(
     }
     run.revert_failed_files();
     let mut plan = run.plan;
-    let find_pairs =
-        |profile: &ProfileMigration| run.pairs.remove(&identify(profile)).unwrap_or_default();
-    let pairs = plan.profiles.iter().map(find_pairs).collect();
     plan.texts = units.join_files(&plan.texts, texts.inputs.len());
     for profile in &mut plan.profiles {
         profile.document += units.document(profile.input);
@@ -139,16 +88,9 @@ pub(crate) fn plan_with_details(
     let (pools, variant_switches) =
         verify_pools(texts, &plan.texts, &suggestions, settings).unzip();
     plan.pools = pools;
-    let variant_switches = variant_switches.unwrap_or_default();
-    let harmed_children = harmed_children.into_iter().map(|(_, harm)| harm.why).collect();
-    Ok(DetailedPlan { plan, pairs, harmed_children, variant_switches })
-}
-
-/// The unit and the title of a profile.
-type ProfileId = (usize, String);
-
-fn identify(profile: &ProfileMigration) -> ProfileId {
-    (profile.input, profile.title.clone())
+    plan.variant_switches = variant_switches.unwrap_or_default();
+    plan.harmed_children = harmed_children.into_iter().map(|(_, harm)| harm.why).collect();
+    Ok(plan)
 }
 
 /// Groups the documents that have only a child by its parent. Children with the same name go into
@@ -196,7 +138,7 @@ struct ContextChild {
 struct MigrationRun<'s> {
     documents: MigrationInputs<'s>,
     units: &'s SplitDocuments,
-    options: MigrationOptions<'s>,
+    request: MigrationRequest<'s>,
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
     requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,
@@ -209,7 +151,6 @@ struct MigrationRun<'s> {
     /// The documents with NamespacedCloudProfiles, grouped as they are migrated.
     batches: Vec<Vec<usize>>,
     plan: MigrationPlan,
-    pairs: HashMap<ProfileId, PairSummary>,
 }
 
 impl MigrationRun<'_> {
@@ -247,7 +188,7 @@ impl MigrationRun<'_> {
                 &Vec::from_iter(children.iter().map(|child| child.position)),
                 revisions,
                 &self.version_merges(parent),
-                self.options.images,
+                self.request.images,
                 self.settings,
             );
             for (child, harm) in children.iter().zip(changed) {
@@ -313,8 +254,8 @@ impl MigrationRun<'_> {
             .items
             .iter()
             .filter(|item| item.body.profile().is_some())
-            .partition(|item| self.options.selects(item));
-        if let Some(name) = self.options.profile
+            .partition(|item| self.request.selects(item));
+        if let Some(name) = self.request.profile
             && selected.is_empty()
         {
             let hint = format_suggestion(name, others.iter().map(|item| *item.object.meta.name));
@@ -372,17 +313,17 @@ impl MigrationRun<'_> {
         }
         self.batches = group_children(&children, &|unit, file| positions[&(file, Some(unit))]);
         let landscapes = [primary, around];
-        let request = self.options.request;
+        let request = self.request;
         let settings = self.settings;
         self.selected = select_capabilities(
-            self.options,
+            self.request,
             &snapshot,
             self.units,
             &mut self.requirements,
             settings,
         )?;
         validate_image_assignments(
-            self.options.images,
+            self.request.images,
             &list_known_capabilities(request, &self.selected, landscapes),
             &selected,
         )?;

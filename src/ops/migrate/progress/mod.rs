@@ -14,7 +14,7 @@ use self::remarks::list_remarks;
 use super::capability_options::CapabilityOptions;
 use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
 use super::suggest::CapabilitySuggestion;
-use super::types::MigrationOptions;
+use super::types::MigrationRequest;
 use super::verification::collect_advice;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, PairSummary, ProfileMigration};
 use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
@@ -96,7 +96,7 @@ pub(super) struct MigratedProfile<'p> {
 pub(crate) fn review_progress(
     plan: &mut MigrationPlan,
     inputs: MigrationInputs<'_>,
-    options: MigrationOptions<'_>,
+    request: MigrationRequest<'_>,
     settings: &Settings,
     coverage: Option<&CoverageRecorder>,
 ) -> Vec<ProfileProgress> {
@@ -133,7 +133,7 @@ pub(crate) fn review_progress(
     });
     let files = parse_files(inputs.sources, if has_own_capability { inputs.inputs } else { &[] });
     let originals = Landscape::new(&files);
-    let mut progress = measure_profiles(plan, &items, &originals, &snapshot, options);
+    let mut progress = measure_profiles(plan, &items, &originals, &snapshot, request);
     progress.resize_with(plan.profiles.len(), ProfileProgress::default);
     for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
         if let Some(proof) = &mut profile.proof {
@@ -174,12 +174,12 @@ fn measure_profiles<'a>(
     items: &[Option<&'a DecodedObject<'a>>],
     originals: &Landscape<'_>,
     snapshot: &'a Snapshot<'a>,
-    options: MigrationOptions<'_>,
+    request: MigrationRequest<'_>,
 ) -> Vec<ProfileProgress> {
-    if options.request.stage == Some(MigrationStep::Vocabulary) || !plan.refused.is_empty() {
+    if request.stage == Some(MigrationStep::Vocabulary) || !plan.refused.is_empty() {
         return Vec::new();
     }
-    let capability_options = options.request.capability_options();
+    let capability_options = request.capability_options();
     let originals: HashMap<_, _> =
         originals.items.iter().map(|item| ((item.file, item.key()), item)).collect();
     let measure = |migration: &ProfileMigration, item: &'a DecodedObject<'a>| {
@@ -200,7 +200,7 @@ fn measure_profiles<'a>(
             }),
             hardware: &hardware,
             options: &capability_options,
-            images: options.images,
+            images: request.images,
             suggestions: &migration.suggestions,
         };
         let mut progress = profile.measure();

@@ -11,19 +11,18 @@ use crate::ops::migrate::documents::SplitDocuments;
 use crate::ops::migrate::suggest::{
     CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_for_child,
 };
-use crate::ops::migrate::types::{MigrationOptions, MigrationRequest};
+use crate::ops::migrate::types::MigrationRequest;
 
 /// Adds an entry to `by_profile` for each child that has suggestions. A parent that is migrated too gets
 /// the capabilities that they need.
 pub(super) fn select_child_suggestions(
-    options: MigrationOptions<'_>,
+    request: MigrationRequest<'_>,
     snapshot: &Snapshot<'_>,
     units: &SplitDocuments,
     by_profile: &mut BTreeMap<MigratedProfileKey, SelectedCapabilities>,
 ) {
     let mut children = Vec::new();
-    let request = options.request;
-    for item in snapshot.input.all().into_iter().filter(|item| options.selects(item)) {
+    for item in snapshot.input.all().into_iter().filter(|item| request.selects(item)) {
         let Some((unit, parent)) = units.find(item).zip(snapshot.parent_of(item).ok()) else {
             continue;
         };

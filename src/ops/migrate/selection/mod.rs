@@ -13,7 +13,7 @@ use super::suggest::{
     CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge,
     suggest_capabilities,
 };
-use super::types::{MigrationOptions, MigrationRequest};
+use super::types::MigrationRequest;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::messages;
@@ -78,14 +78,13 @@ impl SelectedCapabilities {
 /// Selects the capabilities of each profile. Adds selected networking suggestions to
 /// `requirements`.
 pub(super) fn select_capabilities(
-    options: MigrationOptions<'_>,
+    request: MigrationRequest<'_>,
     snapshot: &Snapshot<'_>,
     units: &SplitDocuments,
     requirements: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
     settings: &Settings,
 ) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationFailure> {
     let Snapshot { input: primary, context, .. } = *snapshot;
-    let request = options.request;
     let mut by_profile = BTreeMap::new();
     for item in primary.all() {
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
@@ -94,7 +93,7 @@ pub(super) fn select_capabilities(
         let Some(unit) = units.find(item) else {
             continue;
         };
-        if !options.selects(item) {
+        if !request.selects(item) {
             continue;
         }
         let key = build_profile_key(unit, item);
@@ -130,7 +129,7 @@ pub(super) fn select_capabilities(
         }
         by_profile.insert(key, selected);
     }
-    select_child_suggestions(options, snapshot, units, &mut by_profile);
+    select_child_suggestions(request, snapshot, units, &mut by_profile);
     let known = list_known_capabilities(request, &by_profile, [primary, context]);
     if let SuggestionSelection::Named(names) = request.suggested {
         let suggestions = by_profile.values().flat_map(|selected| &selected.suggestions);
@@ -154,7 +153,7 @@ pub(super) fn select_capabilities(
             return Err(format!("unknown suggestion {} ({hint})", messages::quoted(name)).into());
         }
     }
-    validate_options(options, &known, primary)?;
+    validate_options(request, &known, primary)?;
     Ok(by_profile)
 }
 
@@ -178,19 +177,19 @@ pub(super) fn list_known_capabilities(
 
 /// Validates `--capability` and `--set` against the profiles.
 fn validate_options(
-    options: MigrationOptions<'_>,
+    request: MigrationRequest<'_>,
     known: &[CapabilitySpec],
     primary: &Landscape<'_>,
 ) -> Result<(), MigrationFailure> {
     let mut machine_types = BTreeSet::new();
     for item in primary.all() {
         if let Some(profile) = item.body.profile()
-            && options.selects(item)
+            && request.selects(item)
         {
             machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }
-    options.request.capability_options().validate(known, &machine_types)
+    request.capability_options().validate(known, &machine_types)
 }
 
 /// Records the objects that use versions that would be merged away.

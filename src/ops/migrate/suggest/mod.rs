@@ -24,7 +24,7 @@ pub(super) const LIFECYCLE_FIELDS: [&str; 3] = ["classification", "expirationDat
 
 /// Selects the suggestions to apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum SuggestionSelection<'r> {
+pub(crate) enum SuggestionSelection<'r> {
     #[default]
     Nothing,
     All,
@@ -44,7 +44,7 @@ impl SuggestionSelection<'_> {
 
 /// A capability that a profile could have.
 #[derive(Clone, Debug)]
-pub struct CapabilitySuggestion {
+pub(crate) struct CapabilitySuggestion {
     /// Its name and values.
     pub axis: CapabilitySpec,
     /// For each value, the machine types whose names imply it.

@@ -71,7 +71,7 @@ impl CheckReport {
         let name = assessment.policy.landscape;
         let entries = diff::list_entries(assessment, sources, self.expand);
         let failures = Failures::new(assessment, sources, diff::summarize_cause);
-        let counts = assessment.comparison.coverage.clone().unwrap_or_default();
+        let counts = assessment.comparison.coverage.clone();
         if let Some(name) = name {
             let outcome = CheckOutcome {
                 summary,

@@ -4,20 +4,20 @@ use std::collections::BTreeSet;
 
 use super::messages::MAX_NAMES;
 use crate::analysis::messages::{join_truncated, pluralize};
-use crate::compare::impact::{Change, ImpactCause, ImpactEntryKind, ImpactKind};
+use crate::compare::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind};
 
 /// Whether a change to a profile makes types available or unavailable in a zone.
-pub(super) fn changes_availability(change: &Change<'_>) -> bool {
+pub(super) fn changes_availability(change: &Impact<'_>) -> bool {
     change.list() == Some(ImpactEntryKind::Zone)
         && (change.kind() == ImpactKind::Changed || is_withdrawal(change))
 }
 
-fn is_withdrawal(change: &Change<'_>) -> bool {
+fn is_withdrawal(change: &Impact<'_>) -> bool {
     change.causes.first() == Some(&ImpactCause::UnavailableInZone)
 }
 
 /// Returns `now available in 36 zones of 12 regions: m7i.large`, and the same for withdrawn types.
-pub(super) fn describe_availability(changes: &[&Change<'_>]) -> String {
+pub(super) fn describe_availability(changes: &[&Impact<'_>]) -> String {
     let (withdrawn, added): (Vec<_>, Vec<_>) =
         changes.iter().copied().partition(|change| is_withdrawal(change));
     let clauses: Vec<String> = [("no longer available", withdrawn), ("now available", added)]
@@ -28,7 +28,7 @@ pub(super) fn describe_availability(changes: &[&Change<'_>]) -> String {
     clauses.join("; ")
 }
 
-fn describe_scope(changes: &[&Change<'_>]) -> String {
+fn describe_scope(changes: &[&Impact<'_>]) -> String {
     let entries = changes.iter().filter_map(|change| change.entry.as_ref());
     let zones = BTreeSet::from_iter(entries.map(|entry| (entry.of, &*entry.name)));
     let regions = BTreeSet::from_iter(zones.iter().map(|(region, _)| *region));

@@ -11,7 +11,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::impact::AffectedPool;
-use crate::compare::plan::ComparedObject;
+use crate::compare::plan::ChangedObject;
 use crate::compare::verdict::{Category, EditKey};
 
 /// The label of the line that stands for [`ReportEntry::affected`].
@@ -72,7 +72,7 @@ impl EntrySubject {
     }
 
     /// Returns `None` if another object has the same name, so that only a file tells them apart.
-    pub(super) fn if_unique(object: ComparedObject<'_>) -> Option<Self> {
+    pub(super) fn if_unique(object: &ChangedObject<'_>) -> Option<Self> {
         (!object.has_namesake).then(|| Self::new(object.item))
     }
 

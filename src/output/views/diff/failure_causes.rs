@@ -11,13 +11,12 @@ use crate::base::config::risk::RiskKind;
 use crate::base::coverage::UNRENDERED;
 use crate::base::finding::Finding;
 use crate::base::model::lifecycle::Classification;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
-use crate::compare::impact::{Change, ChangeValue, ImpactCause, ImpactKind, Lifecycle};
+use crate::compare::impact::{ChangeValue, Impact, ImpactCause, ImpactKind, Lifecycle};
 use crate::compare::plan::NO_SHOOTS;
-use crate::compare::plan::{ComparedObject, OpenQuestion, OpenReason};
+use crate::compare::plan::{ChangedObject, OpenQuestion, OpenReason};
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect, name_subject,
 };
@@ -47,7 +46,7 @@ pub(crate) fn summarize_cause<'a>(
         ItemContent::NodeRisk(node) => nodes::summarize_cause(&node.risk),
         ItemContent::Hazard(hazard) => hazards::summarize_cause(hazard).to_owned(),
         ItemContent::SkippedStage(stage, _) => stage.finding.summary().to_owned(),
-        ItemContent::Change(object, change) => describe_edit(*object, change),
+        ItemContent::Change(object, change) => describe_edit(object, change),
         ItemContent::Object(_)
         | ItemContent::NodeStep(_)
         | ItemContent::Release(..)
@@ -55,7 +54,7 @@ pub(crate) fn summarize_cause<'a>(
     }
 }
 
-fn summarize_gap(finding: &Reported, sources: &Sources) -> String {
+fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
     let summary = finding.summary();
     // Without Shoots, the summary names the edited entry.
     if finding.subject.kind.is_some() && finding.rule != NO_SHOOTS {
@@ -117,7 +116,7 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
         }
         // The rejection says more than the edit, unless that is a removal.
         (RiskKind::UpdatesBlocked | RiskKind::Unavailable, _, Some(reason))
-            if !assessed.edit.is_some_and(Change::is_removed) =>
+            if !assessed.edit.is_some_and(Impact::is_removed) =>
         {
             return reason.clone();
         }
@@ -135,7 +134,7 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
     }
 }
 
-fn describe_edit<'a>(object: ComparedObject<'a>, edit: &Change<'a>) -> String {
+fn describe_edit<'a>(object: &'a ChangedObject<'a>, edit: &Impact<'a>) -> String {
     if let (Some(ChangeValue::Lifecycle(old)), Some(ChangeValue::Lifecycle(new))) =
         (&edit.before, &edit.after)
         && let (ImpactKind::Classification, Some(entry)) = (edit.kind(), &edit.entry)

@@ -11,7 +11,7 @@ use super::value_diff::{ValueDiffLine, diff_values};
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
 use crate::base::secrets::ManifestValue;
-use crate::compare::plan::ComparedObject;
+use crate::compare::plan::ChangedObject;
 use crate::compare::plan::FieldEdit;
 use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
@@ -28,7 +28,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             && item.category == Category::Routine
             && field.find_selection_entry().is_some()
             && !is_new_restriction(object, field)
-            && object.details.redefines_capabilities()
+            && object.redefines_capabilities()
         {
             return None;
         }
@@ -67,7 +67,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 location: context.location(Some(first.place)),
                 edits: fields.iter().copied().map(EditKey::for_field).collect(),
                 subject: EntrySubject::if_unique(object),
-                ..ReportEntry::new(category, object_title(&object, context.sources), text)
+                ..ReportEntry::new(category, object_title(object, context.sources), text)
             };
             if category == Category::Unanalyzed && object.is_shoot() {
                 entry.add_detail("not checked", first.find_prerequisite().map(str::to_owned));
@@ -168,10 +168,10 @@ fn count_lines(field: &FieldEdit) -> Option<Revisions<String>> {
 }
 
 /// A renamed capability restricts nothing that was not restricted before.
-fn is_new_restriction(object: ComparedObject<'_>, field: &FieldEdit) -> bool {
+fn is_new_restriction(object: &ChangedObject<'_>, field: &FieldEdit) -> bool {
     let is_removal = |other: &FieldEdit| {
         other.report_values().new.is_none()
             && other.find_selection_entry() == field.find_selection_entry()
     };
-    field.restricts_machine_type() && !object.details.other_edits.iter().any(is_removal)
+    field.restricts_machine_type() && !object.other_edits.iter().any(is_removal)
 }

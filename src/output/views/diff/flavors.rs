@@ -2,8 +2,8 @@
 
 use super::messages::{MAX_NAMES, format_transition, value_transition};
 use crate::analysis::messages::{image_version, join_truncated, join_with_and};
-use crate::compare::impact::{Change, FlavorEdit, FlavorEffect, ImpactEntryKind};
-use crate::compare::plan::{ComparedObject, FieldEdit};
+use crate::compare::impact::{FlavorEdit, FlavorEffect, Impact, ImpactEntryKind};
+use crate::compare::plan::{ChangedObject, FieldEdit};
 
 /// Returns a phrase that follows the description of an edit. A move is a sentence of its own.
 pub(crate) fn describe_flavor_effect(effect: &FlavorEffect) -> Option<String> {
@@ -29,8 +29,8 @@ pub(crate) fn describe_flavor_effect(effect: &FlavorEffect) -> Option<String> {
     })
 }
 
-/// Returns `amd64 uefi → amd64 bios`. The changes that a caller of the library passes have no names.
-pub(super) fn describe_flavor_transition(change: &Change<'_>) -> String {
+/// Returns `amd64 uefi → amd64 bios`.
+pub(super) fn describe_flavor_transition(change: &Impact<'_>) -> String {
     match change.flavor.as_ref().and_then(FlavorEffect::flavor_names) {
         Some(names) => format_transition(Some(&names.old), Some(&names.new)),
         None => value_transition(change),
@@ -40,7 +40,7 @@ pub(super) fn describe_flavor_transition(change: &Change<'_>) -> String {
 /// Returns `gardenlinux 1877.8.0: added flavor amd64 gen2`, if `fields` are the same edit of the
 /// flavors of some versions.
 pub(super) fn describe_flavor_edits(
-    object: ComparedObject<'_>,
+    object: &ChangedObject<'_>,
     fields: &[&FieldEdit],
 ) -> Option<String> {
     let versions = fields.iter().map(|field| match field.find_selection_entry()? {
@@ -51,7 +51,7 @@ pub(super) fn describe_flavor_edits(
     let is_edited = |edit: &&FlavorEdit<'_>| {
         versions.first() == Some(&image_version(edit.version.0, edit.version.1))
     };
-    let edit = object.details.flavor_edits.iter().find(is_edited)?;
+    let edit = object.flavor_edits.iter().find(is_edited)?;
     let mut clauses = Vec::new();
     for (verb, names) in [("added", &edit.added), ("removed", &edit.removed)] {
         match &names[..] {

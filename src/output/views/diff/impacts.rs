@@ -13,18 +13,18 @@ use crate::analysis::messages::{self, QuoteStyle, format_date};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::compare::impact::{
-    CapabilityEdit, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactDetail,
+    CapabilityEdit, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactDetail,
     ImpactEntry, ImpactEntryKind, ImpactKind, Lifecycle, MissingUpgradePath, RejectionScope,
     list_capability_edits,
 };
-use crate::compare::plan::{ChangeState, ComparedObject};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::compare::verdict::is_general_default;
 use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 
 /// A change with the context that is needed to describe it.
 pub(super) struct ChangeDescription<'a> {
-    object: ComparedObject<'a>,
-    change: &'a Change<'a>,
+    object: &'a ChangedObject<'a>,
+    change: &'a Impact<'a>,
     /// The number of entries that the change stands for.
     entries: usize,
     summary: Option<&'a str>,
@@ -34,7 +34,7 @@ pub(super) struct ChangeDescription<'a> {
 
 impl<'a> ChangeDescription<'a> {
     pub(crate) fn new(
-        object: ComparedObject<'a>,
+        object: &'a ChangedObject<'a>,
         combined: &'a CombinedChange<'a>,
         expand: bool,
     ) -> Self {
@@ -357,13 +357,12 @@ impl<'a> ChangeDescription<'a> {
         };
         match self
             .object
-            .details
-            .changes
+            .impacts
             .iter()
             .filter(|change| change.causes.contains(&ImpactCause::FirstMigration))
             .count()
         {
-            1 if !self.object.details.projects.changes_selection => {
+            1 if !self.object.projects.changes_selection => {
                 format!("{conversion}. Compatibility and known provider images are unchanged")
             }
             _ => conversion.to_owned(),
@@ -527,7 +526,7 @@ impl<'a> ChangeDescription<'a> {
     /// Returns `a, b`, or `17 machine types (a2-*, g2-*)`.
     fn machine_types(&self) -> String {
         let names = &self.change.machine_types;
-        match &self.object.details.profile {
+        match &self.object.profile {
             Some(profile) if !self.expand && names.len() > MAX_NAMES => {
                 let list = profile.list_machine_types(names.iter().copied());
                 let count = messages::pluralize(names.len(), "machine type");

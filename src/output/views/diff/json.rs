@@ -12,27 +12,26 @@ use super::{EventJson, FindingJson, list_findings, messages};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::codes::codes;
-use crate::base::config::risk::RISK_NAMES;
+use crate::base::config::risk::{RISK_NAMES, RiskKind};
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::revisions::Revisions;
-use crate::base::source::{Place, Sources};
-use crate::compare::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
-use crate::compare::plan::{
-    ChangeState, ChangeVerdict, ChangedObject, Diff, FieldEdit, OpenQuestion, OpenReason,
+use crate::base::source::{KnownSecrets, Place, Sources};
+use crate::compare::impact::{
+    Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope, ShootRisk,
 };
-use crate::compare::verdict::Assessment;
+use crate::compare::plan::{ChangeState, ChangedObject, OpenQuestion, OpenReason};
+use crate::compare::verdict::{Assessment, ChangeVerdict};
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::NoArtifact;
-use crate::ops::risk::{Risk, RiskKind};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap diff --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct DiffReport<'a> {
+pub(crate) struct DiffReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The exit code. 0: accepted or unknown. 1: rejected, or denied by a `--deny-*` flag. 2:
@@ -232,20 +231,20 @@ struct JsonImpact<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<String>,
     /// The affected machine types.
-    machine_types: &'a [&'a str],
+    machine_types: Vec<&'a str>,
     /// The affected volume types.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    volume_types: &'a [&'a str],
+    volume_types: Vec<&'a str>,
     /// The affected image versions. The impact applies to every combination with `machineTypes`.
     image_versions: Vec<ImageVersion<'a>>,
     /// The affected regions. Empty means all.
-    regions: &'a [&'a str],
+    regions: Vec<&'a str>,
     /// The old value. Omitted if there was none or if it is given per image version.
     #[serde(skip_serializing_if = "Option::is_none")]
-    before: Option<&'a str>,
+    before: Option<String>,
     /// The new value. Omitted if there is none or if it is given per image version.
     #[serde(skip_serializing_if = "Option::is_none")]
-    after: Option<&'a str>,
+    after: Option<String>,
     /// For `stuck`: the reason why there is no upgrade path.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
@@ -323,45 +322,15 @@ struct JsonPool<'a> {
 
 impl<'a> DiffReport<'a> {
     pub(crate) fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
-        let mut report = Self::from_diff(&assessment.comparison.diff, assessment, sources);
-        for &question in &assessment.risk_questions {
-            report.not_known.push(convert_question(question, sources));
-        }
-        report
-    }
-
-    /// Omits `findings`, for a report that lists them itself.
-    pub(crate) fn without_findings(self) -> Self {
-        Self { findings: None, timeline: None, ..self }
-    }
-
-    pub(super) fn from_diff(
-        diff: &'a Diff<'a>,
-        assessment: &Assessment<'_>,
-        sources: &'a Sources,
-    ) -> Self {
-        let findings = [&diff.unreadable, &diff.refused, &diff.unchecked, &diff.notes]
-            .map(|findings| findings.iter().collect());
-        Self::build(&diff.objects, findings, &diff.open, assessment, sources)
-    }
-
-    /// The first three arguments are the parts of the assessed `Diff`, which the result borrows.
-    pub(super) fn build(
-        objects: &'a [ChangedObject<'a>],
-        findings: [Vec<&'a Finding>; 4],
-        open: &'a [OpenQuestion],
-        assessment: &Assessment<'_>,
-        sources: &'a Sources,
-    ) -> Self {
-        let convert = |item| convert_finding(item, sources);
-        let [unreadable, rejected, unchecked, notes] =
-            findings.map(|list| list.into_iter().map(convert).collect());
+        let comparison = assessment.comparison;
+        let convert = |finding| convert_finding(finding, sources);
         let mut counts = BTreeMap::new();
-        for impact in objects.iter().flat_map(|object| &object.impacts) {
+        for impact in comparison.objects.iter().flat_map(|object| &object.impacts) {
             *counts.entry(impact.kind().code()).or_default() += 1;
         }
-        let objects =
-            objects.iter().zip(assessment.comparison.details.iter().zip(assessment.impact_risks()));
+        let questions = comparison.open.iter().chain(assessment.risk_questions.iter().copied());
+        let objects = comparison.objects.iter();
+        let secrets = sources.list_rendered_secrets();
         let findings = list_findings(assessment, sources);
         let affected = AffectedCounts::new(assessment);
         Self {
@@ -369,23 +338,26 @@ impl<'a> DiffReport<'a> {
             exit_code: assessment.summary.exit_code(),
             verdict: ChangeVerdict::from(&assessment.summary),
             findings: Some(findings.iter().map(|item| item.json(sources)).collect()),
-            not_known: open.iter().map(|open| convert_question(open, sources)).collect(),
-            unreadable,
-            refused: rejected,
-            unchecked,
-            notes,
+            not_known: questions.map(|question| convert_question(question, sources)).collect(),
+            unreadable: comparison.unreadable.iter().map(convert).collect(),
+            refused: comparison.refused.iter().map(convert).collect(),
+            unchecked: comparison.unchecked().map(convert).collect(),
+            notes: comparison.notes().map(convert).collect(),
             objects: objects
-                .map(|(item, (details, risks))| {
-                    convert_object(item, &details.unanalyzed, risks, sources)
-                })
+                .map(|object| convert_object(object, assessment, &secrets, sources))
                 .collect(),
             timeline: Some(EventJson::list(&assessment.summary.timeline)),
-            nodes: pool_plans(&assessment.comparison.nodes, sources),
-            coverage: assessment.comparison.coverage.clone(),
+            nodes: pool_plans(&comparison.nodes, sources),
+            coverage: Some(comparison.coverage.clone()),
             counts,
             denied: assessment.denied.clone(),
             concerned: Concerned { shoots: affected.shoots, worker_pools: affected.pools },
         }
+    }
+
+    /// Omits `findings`, for a report that lists them itself.
+    pub(crate) fn without_findings(self) -> Self {
+        Self { findings: None, timeline: None, ..self }
     }
 }
 
@@ -437,8 +409,8 @@ fn convert_finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFindin
 
 fn convert_object<'v>(
     object: &'v ChangedObject<'v>,
-    unanalyzed: &[FieldEdit],
-    risks: Vec<Option<Risk>>,
+    assessment: &Assessment<'_>,
+    secrets: &KnownSecrets,
     sources: &'v Sources,
 ) -> JsonObject<'v> {
     JsonObject {
@@ -447,7 +419,8 @@ fn convert_object<'v>(
         compared_with: object.other.map(name_with_file),
         in_use: object.lost.all().map(|item| name_with_file(item)).collect(),
         not_judged: &object.not_judged,
-        unanalyzed: unanalyzed
+        unanalyzed: object
+            .unanalyzed
             .iter()
             .map(|field| {
                 let Revisions { old: before, new: after } = field.report_values().mask();
@@ -462,31 +435,35 @@ fn convert_object<'v>(
         impacts: object
             .impacts
             .iter()
-            .zip(risks)
-            .map(|(item, risk)| convert_impact(item, risk, sources))
+            .map(|impact| {
+                convert_impact(impact, assessment.risks.find_harm(object, impact), secrets, sources)
+            })
             .collect(),
     }
 }
 
 fn convert_impact<'v>(
     impact: &'v Impact<'v>,
-    risk: Option<Risk>,
+    risk: Option<&ShootRisk<'_>>,
+    secrets: &KnownSecrets,
     sources: &'v Sources,
 ) -> JsonImpact<'v> {
     let missing_path = impact.missing_upgrade_path();
+    let mask = |name: &&'v str| secrets.mask_name(name);
+    let mask_text = |text: String| secrets.mask_name(&text).to_owned();
     JsonImpact {
         kind: impact.kind(),
         risk: risk.map(|risk| risk.kind),
         risk_date: risk.and_then(|risk| risk.date).map(|date| date.to_string()),
         causes: &impact.causes,
         list: impact.list(),
-        name: impact.entry.as_ref().map(ToString::to_string),
-        machine_types: &impact.machine_types,
-        volume_types: &impact.volume_types,
+        name: impact.entry.as_ref().map(ToString::to_string).map(mask_text),
+        machine_types: impact.machine_types.iter().map(mask).collect(),
+        volume_types: impact.volume_types.iter().map(mask).collect(),
         image_versions: image_versions(impact),
-        regions: &impact.regions,
-        before: impact.before.as_deref(),
-        after: impact.after.as_deref(),
+        regions: impact.regions.iter().map(mask).collect(),
+        before: impact.before.as_ref().map(ToString::to_string).map(mask_text),
+        after: impact.after.as_ref().map(ToString::to_string).map(mask_text),
         fault: missing_path.map(|missing_path| missing_path.fault),
         in_place: missing_path.is_some_and(|missing_path| missing_path.in_place),
         kubernetes: missing_path.map_or(&[], |missing_path| &missing_path.kubernetes),
@@ -494,7 +471,10 @@ fn convert_impact<'v>(
         refuses: impact.rejection_scope(),
         no_artifact: impact.missing().map(|missing| missing.why.code()),
         old: impact.old.map(|location| convert_place(location, sources)),
-        new: impact.new.map(|location| convert_place(location, sources)),
+        new: impact
+            .new
+            .filter(|_| !impact.marks_removal)
+            .map(|location| convert_place(location, sources)),
         pools: impact
             .pools
             .iter()

@@ -10,7 +10,7 @@ use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_co
 use crate::output::runner_commands::escape_runner_commands;
 
 /// The maximum size of the comment in bytes.
-pub const LIMIT: usize = COMMENT_LIMIT;
+pub(crate) const LIMIT: usize = COMMENT_LIMIT;
 /// The bytes reserved for the heading and truncation notice of a section.
 const SECTION_OVERHEAD: usize = 300;
 /// More routine edits than this are collapsed.

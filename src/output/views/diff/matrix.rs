@@ -5,7 +5,8 @@ use std::collections::HashMap;
 use super::flavors::describe_flavor_transition;
 use super::messages::artifact_transition;
 use crate::analysis::messages::{group_by_key, image_version};
-use crate::compare::impact::{Change, FlavorEffect, ImpactKind};
+use crate::base::source::KnownSecrets;
+use crate::compare::impact::{FlavorEffect, Impact, ImpactKind};
 
 /// The combinations of machine type and image version that a change affects.
 #[derive(Clone, Debug)]
@@ -29,13 +30,17 @@ pub(crate) struct CellChange {
 
 impl ChangeMatrix {
     /// Returns `None` if no impact applies to a particular combination.
-    pub(super) fn new(object: String, impacts: &[Change<'_>]) -> Option<Self> {
+    pub(super) fn new(
+        object: String,
+        impacts: &[Impact<'_>],
+        secrets: &KnownSecrets,
+    ) -> Option<Self> {
         let mut columns = Vec::new();
         let mut changes = Vec::new();
         let mut machines = Vec::new();
         let mut column_indexes = HashMap::new();
         let is_shown =
-            |impact: &&Change<'_>| !matches!(impact.flavor, Some(FlavorEffect::Relabeled(_)));
+            |impact: &&Impact<'_>| !matches!(impact.flavor, Some(FlavorEffect::Relabeled(_)));
         for impact in impacts.iter().filter(is_shown) {
             let kind = impact.kind();
             let Some(label) = cell_label(kind) else {
@@ -50,14 +55,19 @@ impl ChangeMatrix {
                     continue;
                 }
                 let column = *column_indexes.entry((image, version)).or_insert_with(|| {
-                    columns.push(image_version(image, version));
+                    columns.push(image_version(secrets.mask_name(image), version));
                     columns.len() - 1
                 });
                 let change = CellChange { kind, label, values };
                 cells.push((column, change));
             }
             if !cells.is_empty() {
-                machines.extend(impact.machine_types.iter().map(|name| (*name, changes.len())));
+                machines.extend(
+                    impact
+                        .machine_types
+                        .iter()
+                        .map(|name| (secrets.mask_name(name), changes.len())),
+                );
                 changes.push(cells);
             }
         }
@@ -92,7 +102,7 @@ fn cell_label(kind: ImpactKind) -> Option<&'static str> {
 }
 
 /// Returns the old and new values for each of `impact.images`.
-fn values_by_image(impact: &Change<'_>) -> Vec<Vec<String>> {
+fn values_by_image(impact: &Impact<'_>) -> Vec<Vec<String>> {
     let flavors = (impact.kind() == ImpactKind::Flavor).then(|| describe_flavor_transition(impact));
     let mut values = vec![Vec::from_iter(flavors); impact.images.len()];
     for replacement in impact.moves() {

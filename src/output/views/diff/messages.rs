@@ -9,7 +9,7 @@ use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder
 use crate::analysis::messages::{self, join_with_and, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
-use crate::compare::impact::{AffectedPool, Change, ImpactEntryKind};
+use crate::compare::impact::{AffectedPool, Impact, ImpactEntryKind};
 use crate::compare::plan::{
     ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason,
 };
@@ -220,7 +220,7 @@ pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> 
 }
 
 /// Returns the old and the new value of a change.
-pub(super) fn value_transition(change: &Change<'_>) -> String {
+pub(super) fn value_transition(change: &Impact<'_>) -> String {
     format_transition(change.before.as_ref(), change.after.as_ref())
 }
 

@@ -4,7 +4,6 @@
 
 mod affected;
 mod availability;
-mod changes;
 mod condense;
 mod context;
 mod coverage;
@@ -23,7 +22,6 @@ mod merge;
 mod messages;
 mod nodes;
 mod projects;
-mod released;
 mod releases;
 mod report;
 mod risks;
@@ -36,7 +34,6 @@ mod text;
 mod timeline;
 mod value_diff;
 
-pub use changes::EditEffects;
 pub(crate) use coverage::{
     CoverageJson, describe_gaps, list_gap_wordings, name_owners, shorten_path,
 };
@@ -47,14 +44,12 @@ pub(crate) use first_line::CheckOutcome;
 pub(crate) use flavors::describe_flavor_effect;
 pub(crate) use hazards::describe_harm;
 pub(crate) use impacts::describe_entry;
-pub use json::{DiffReport, SCHEMA_VERSION};
-pub use markdown::LIMIT;
+pub(crate) use json::DiffReport;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub(crate) use merge::merge_entries;
 pub(crate) use messages::entry_noun;
 pub(crate) use messages::format_transition;
 pub(crate) use nodes::{describe_node_counts, describe_totals, list_shoot_names};
-pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
 pub(crate) use releases::describe_release;
 pub(crate) use report::{
     ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices, list_review_findings,
@@ -71,9 +66,3 @@ pub(crate) struct ReportExtent {
     /// The maximum number of entries per section.
     pub max_impacts: usize,
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    DiffFindings as Findings, DiffOutcome as End, DiffView as View, EditEffects as Changes,
-};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::messages::{format_date, truncate_list};
 use crate::base::limit::Limit;
-use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
+use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind};
 use crate::compare::plan::ProjectEffects;
 
 /// A detail names this many projects, or entries of one project, unless the report is expanded.
@@ -32,7 +32,7 @@ pub(super) fn describe_owners(
 /// Lists the projects for which the new dates in `changes` do not apply.
 pub(super) fn describe_overrides(
     projects: &ProjectEffects<'_>,
-    changes: &[&Change<'_>],
+    changes: &[&Impact<'_>],
     expand: bool,
 ) -> Option<String> {
     let edits = changes.iter().filter(|change| change.kind() == ImpactKind::Classification);
@@ -54,7 +54,7 @@ pub(super) fn describe_overrides(
 /// Lists the entries of projects that claim every value of the capabilities that `change` widens.
 pub(super) fn describe_claims(
     projects: &ProjectEffects<'_>,
-    change: &Change<'_>,
+    change: &Impact<'_>,
     expand: bool,
 ) -> Option<String> {
     if !matches!(change.kind(), ImpactKind::Vocabulary | ImpactKind::Format)

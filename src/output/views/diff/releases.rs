@@ -11,7 +11,7 @@ use crate::analysis::messages::losses::suggest_remedy;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
 use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
-use crate::compare::plan::ComparedObject;
+use crate::compare::plan::ChangedObject;
 use crate::compare::verdict::{Category, EditKey, ReleaseScope, unite_pools};
 
 const CODE: &str = "check/release";
@@ -41,7 +41,7 @@ pub(crate) fn describe_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> 
 pub(super) fn describe_impact(
     context: ReportContext<'_>,
     category: Category,
-    object: ComparedObject<'_>,
+    object: &ChangedObject<'_>,
     impact: &ReleaseImpact<'_>,
 ) -> ReportEntry {
     let finding = build_finding(object, impact);
@@ -49,7 +49,7 @@ pub(super) fn describe_impact(
         location: context.location(impact.place),
         edits: vec![EditKey::for_finding(context.assessment, &finding)],
         subject: EntrySubject::if_unique(object),
-        ..ReportEntry::new(category, object_title(&object, context.sources), finding.message)
+        ..ReportEntry::new(category, object_title(object, context.sources), finding.message)
     };
     entry.add_detail("reason", impact.effect.explain().or_else(|| impact.reason.clone()));
     let changes_flavor = matches!(
@@ -74,7 +74,7 @@ pub(super) fn describe_impact(
             join(projects.clone(), ", ", context.expand)
         }
         ReleaseEffectKind::Loss(..) => None,
-        _ => describe_owners(&object.details.projects, &impact.machine_types, context.expand),
+        _ => describe_owners(&object.projects, &impact.machine_types, context.expand),
     };
     entry.add_detail("projects", owners);
     let pools = unite_pools(std::iter::once(impact.pools.as_slice()));
@@ -83,7 +83,7 @@ pub(super) fn describe_impact(
     entry
 }
 
-pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'_>) -> Finding {
+pub(super) fn build_finding(object: &ChangedObject<'_>, impact: &ReleaseImpact<'_>) -> Finding {
     let effect = &impact.effect;
     let machines = name_machine_types(&impact.list_machine_types());
     let mut message = effect.describe(&machines);

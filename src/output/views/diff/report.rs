@@ -21,7 +21,7 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::plan::{
-    ChangeState, ComparedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
+    ChangeState, ChangedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
 };
 use crate::compare::verdict::{
     AssessedItem, Assessment, Category, EditKey, Failures, ItemContent, Verdict,
@@ -86,7 +86,7 @@ impl ChangeReport {
             only_landscape: None,
         };
         let (status, headline) = outcome.describe_diff(assessment);
-        let objects = &assessment.comparison.diff.objects;
+        let objects = &assessment.comparison.objects;
         let skips_checks = summary.verdict() < Verdict::Incomplete
             && objects.iter().any(|object| object.item.is_shoot());
         Self {
@@ -97,10 +97,7 @@ impl ChangeReport {
             timeline: TimelineTable::new(&assessment.summary.timeline, &[]),
             entries,
             summary: summary::format_totals(assessment),
-            coverage: assessment
-                .comparison
-                .coverage
-                .iter()
+            coverage: std::iter::once(&assessment.comparison.coverage)
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
                 .map(|coverage| format!("Considered {coverage}"))
                 .chain(
@@ -109,7 +106,7 @@ impl ChangeReport {
                 .collect(),
             plan: String::new(),
             hint: String::new(),
-            title: summary::page_title(&assessment.comparison.diff.objects, sources),
+            title: summary::page_title(&assessment.comparison.objects, sources),
             matrices: list_matrices(assessment, sources),
         }
     }
@@ -152,10 +149,11 @@ pub(crate) fn list_entries(
 }
 
 pub(crate) fn list_matrices(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ChangeMatrix> {
-    let matrices = assessment.comparison.objects().filter_map(|object| {
-        let mut title = messages::object_title(&object, sources);
+    let secrets = sources.list_rendered_secrets();
+    let matrices = assessment.comparison.objects.iter().filter_map(|object| {
+        let mut title = messages::object_title(object, sources);
         title.extend(assessment.policy.landscape.map(|name| format!(", in {name}")));
-        ChangeMatrix::new(title, &object.details.changes)
+        ChangeMatrix::new(title, &object.impacts, &secrets)
     });
     matrices.collect()
 }
@@ -375,7 +373,7 @@ impl<'a> ReportContext<'a> {
             ItemContent::Release(object, impact) => ReportFinding::for_pools(
                 item,
                 &impact.pools,
-                releases::build_finding(*object, impact),
+                releases::build_finding(object, impact),
             ),
             ItemContent::SkippedStage(stage, _) => stages::build_finding(item, stage),
             ItemContent::NodeStep(step) => nodes::step_finding(self, step),
@@ -401,12 +399,12 @@ impl<'a> ReportContext<'a> {
             }
             ItemContent::Change(object, change) => {
                 let message =
-                    routine::describe_changes(self, item.category, *object, &[change]).text;
+                    routine::describe_changes(self, item.category, object, &[change]).text;
                 let finding = object_finding("check/denied", object.item, change.new, message);
                 wrap(finding)
             }
             ItemContent::Object(object) => {
-                let message = self.object_entry(item.category, *object).text;
+                let message = self.object_entry(item.category, object).text;
                 wrap(object_finding("check/renamed", object.item, None, message))
             }
             ItemContent::Field(..) => return None,
@@ -419,8 +417,8 @@ impl<'a> ReportContext<'a> {
         Some(finding)
     }
 
-    fn object_entry(self, category: Category, object: ComparedObject<'a>) -> ReportEntry {
-        let title = messages::object_title(&object, self.sources);
+    fn object_entry(self, category: Category, object: &'a ChangedObject<'a>) -> ReportEntry {
+        let title = messages::object_title(object, self.sources);
         let (marker, text) = match (object.state, object.other) {
             (_, Some(previous)) => (
                 EntryMarker::Changed,

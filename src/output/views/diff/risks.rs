@@ -20,9 +20,9 @@ use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::compare::impact::{
-    AffectedPool, Change, FlavorEffect, ImpactCause, ImpactEntry, ImpactKind, ShootRisk,
+    AffectedPool, FlavorEffect, Impact, ImpactCause, ImpactEntry, ImpactKind, ShootRisk,
 };
-use crate::compare::plan::ComparedObject;
+use crate::compare::plan::ChangedObject;
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
     unite_pools,
@@ -100,7 +100,7 @@ fn describe_risks<'a>(
     let object = risks[0].object;
     let mut effects: Vec<_> = risks.iter().flat_map(|risk| &risk.effects).collect();
     effects.stable_sort_by_key(|effect| (effect.risk.date, effect.risk.kind));
-    let title = object_title(&object, context.sources);
+    let title = object_title(object, context.sources);
     let mut entry = ReportEntry::new(category, title, "");
     entry.edits = collect_distinct(risks.iter().map(|risk| EditKey::for_risk(risk)));
     entry.subject = EntrySubject::if_unique(object);
@@ -130,15 +130,9 @@ fn describe_risks<'a>(
     entry.add_detail("machine types", list_moved_machine_types(object, &effects));
     let releases = effects.iter().filter_map(|effect| effect.risk.release.as_ref());
     let reached = releases.flat_map(|release| &release.machine_types).copied().collect();
-    entry.add_detail(
-        "projects",
-        describe_owners(&object.details.projects, &reached, context.expand),
-    );
+    entry.add_detail("projects", describe_owners(&object.projects, &reached, context.expand));
     let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
-    entry.add_detail(
-        "overrides",
-        describe_overrides(&object.details.projects, &edits, context.expand),
-    );
+    entry.add_detail("overrides", describe_overrides(&object.projects, &edits, context.expand));
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         if effects.iter().all(|effect| effect.risk.release.is_none()) {
@@ -213,7 +207,7 @@ impl<'e> Deadlines<'e> {
 /// Lists the regions of the effects that are like `first`, if they depend on the region.
 fn list_regions(first: &RiskEffect<'_>, effects: &[&RiskEffect<'_>]) -> Vec<String> {
     let kind = first.risk.kind;
-    let lacks_image = |change: &&Change<'_>| change.missing().is_some();
+    let lacks_image = |change: &&Impact<'_>| change.missing().is_some();
     let is_regional = first.changes.iter().any(lacks_image)
         || matches!(
             kind,
@@ -229,7 +223,7 @@ fn list_regions(first: &RiskEffect<'_>, effects: &[&RiskEffect<'_>]) -> Vec<Stri
 /// Describes the changes that name machine types or provider images, which the risks do not.
 /// Without `expand`, that is only the first effect's missing provider image.
 fn describe_scope<'a>(
-    object: ComparedObject<'a>,
+    object: &'a ChangedObject<'a>,
     effects: &[&RiskEffect<'a>],
     expand: bool,
 ) -> Vec<String> {
@@ -249,10 +243,10 @@ fn describe_scope<'a>(
 
 /// Names the machine types that get another image in the same version, whether or not a pool has them.
 fn list_moved_machine_types(
-    object: ComparedObject<'_>,
+    object: &ChangedObject<'_>,
     effects: &[&RiskEffect<'_>],
 ) -> Option<String> {
-    let profile = object.details.profile.as_ref()?;
+    let profile = object.profile.as_ref()?;
     let changes = effects.iter().flat_map(|effect| &effect.changes);
     let moves = changes.filter(|change| {
         matches!(change.flavor, Some(FlavorEffect::Moved(_) | FlavorEffect::Incompatible(_)))

@@ -13,9 +13,9 @@ use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::compare::impact::{
-    Change, ChangeValue, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind,
+    ChangeValue, FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind,
 };
-use crate::compare::plan::{ChangeState, ComparedObject};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::compare::verdict::{Category, EditKey, ItemContent, unite_pools};
 
 /// In an object with more edits than this, even two of the same kind share an entry.
@@ -77,7 +77,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         match key {
             GroupKey::Availability | GroupKey::Selection(..) => entries.push(describe(&changes)),
             GroupKey::Consequences if changes.len() > 1 => {
-                let title = messages::object_title(&object, context.sources);
+                let title = messages::object_title(object, context.sources);
                 let text = "further effects on machine types and images (use --expand)";
                 entries.push(ReportEntry {
                     edits: vec![EditKey::Consequences],
@@ -111,7 +111,7 @@ fn list_failing_objects(context: ReportContext<'_>) -> HashSet<&Subject> {
 }
 
 /// Whether a change follows from matching machine types with images, rather than being an edit.
-fn is_consequence(change: &Change<'_>) -> bool {
+fn is_consequence(change: &Impact<'_>) -> bool {
     matches!(
         change.kind(),
         ImpactKind::Compatible
@@ -123,8 +123,8 @@ fn is_consequence(change: &Change<'_>) -> bool {
     )
 }
 
-fn count_edits(object: ComparedObject<'_>) -> usize {
-    let kinds = object.details.changes.iter().map(Change::kind);
+fn count_edits(object: &ChangedObject<'_>) -> usize {
+    let kinds = object.impacts.iter().map(Impact::kind);
     kinds
         .filter(|kind| {
             matches!(kind, ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)
@@ -134,14 +134,14 @@ fn count_edits(object: ComparedObject<'_>) -> usize {
 
 /// Whether the timeline or a parent profile states a change, or it only names the provider image
 /// that a Shoot's edit, or another flavor, selects, or only the notation of a flavor differs.
-fn is_detail(context: ReportContext<'_>, object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+fn is_detail(context: ReportContext<'_>, object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
     match change.kind() {
         ImpactKind::Maintenance => {
             matches!(change.after, Some(ChangeValue::Target(_))) && change.missing().is_none()
         }
         ImpactKind::Flavor => matches!(change.flavor, Some(FlavorEffect::Relabeled(_))),
         ImpactKind::Artifact => {
-            let causes = object.details.changes.iter().filter(|other| {
+            let causes = object.impacts.iter().filter(|other| {
                 other.kind() == ImpactKind::Flavor
                     && !matches!(other.flavor, Some(FlavorEffect::Relabeled(_)))
                     && other.overlaps(change)
@@ -150,9 +150,9 @@ fn is_detail(context: ReportContext<'_>, object: ComparedObject<'_>, change: &Ch
             object.is_shoot() || change.images.iter().all(|image| versions.contains(image))
         }
         ImpactKind::Default if object.state == ChangeState::Same => {
-            let objects = context.assessment.comparison.objects();
+            let objects = context.assessment.comparison.objects.iter();
             let parents = objects.take_while(|parent| parent.state != ChangeState::Same);
-            let mut changes = parents.flat_map(|parent| &parent.details.changes);
+            let mut changes = parents.flat_map(|parent| &parent.impacts);
             changes.any(|other| other.kind() == ImpactKind::Default && other.after == change.after)
         }
         _ => false,
@@ -160,26 +160,26 @@ fn is_detail(context: ReportContext<'_>, object: ComparedObject<'_>, change: &Ch
 }
 
 /// Whether the default version of an image changes exactly as the default image does.
-fn repeats_default_image(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
-    let is_same = |other: &Change<'_>| {
+fn repeats_default_image(object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
+    let is_same = |other: &Impact<'_>| {
         (other.kind(), other.images.is_empty()) == (ImpactKind::Default, true)
             && (&other.before, &other.after) == (&change.before, &change.after)
             && other.machine_types == change.machine_types
     };
-    !change.images.is_empty() && object.details.changes.iter().any(is_same)
+    !change.images.is_empty() && object.impacts.iter().any(is_same)
 }
 
 /// Describes one change, or several siblings.
 pub(super) fn describe_changes<'a>(
     context: ReportContext<'a>,
     category: Category,
-    object: ComparedObject<'a>,
-    changes: &[&'a Change<'a>],
+    object: &'a ChangedObject<'a>,
+    changes: &[&'a Impact<'a>],
 ) -> ReportEntry {
     let combined = CombinedChange::new(changes);
     let description = ChangeDescription::new(object, &combined, context.expand);
     let change = &combined.change;
-    let title = messages::object_title(&object, context.sources);
+    let title = messages::object_title(object, context.sources);
     let mut entry = ReportEntry {
         location: context.location(change.new.or(change.old)),
         edits: changes.iter().map(|change| EditKey::for_change(object, change)).collect(),
@@ -202,7 +202,7 @@ pub(super) fn describe_changes<'a>(
         };
     }
     entry.add_detail("effect", description.effect());
-    let projects = &object.details.projects;
+    let projects = &object.projects;
     entry.add_detail("projects", describe_claims(projects, change, context.expand));
     entry.add_detail("overrides", describe_overrides(projects, changes, context.expand));
     if let Some(FlavorEffect::Incompatible(reason)) = &change.flavor {
@@ -212,14 +212,14 @@ pub(super) fn describe_changes<'a>(
         entry.add_detail("repair", Some("the previous image does not boot on them".to_owned()));
     }
     // The edit that moves a default is usually the entry above it.
-    let is_version_edit = |other: &Change<'_>| {
+    let is_version_edit = |other: &Impact<'_>| {
         matches!(other.kind(), ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)
             && other.list() == Some(ImpactEntryKind::ImageVersion)
     };
     if category == Category::Routine
         && !context.expand
         && change.kind() == ImpactKind::Default
-        && object.details.changes.iter().any(is_version_edit)
+        && object.impacts.iter().any(is_version_edit)
     {
         entry.location.clear();
     } else {

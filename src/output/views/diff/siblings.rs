@@ -9,7 +9,7 @@ use crate::base::model::natural::compare_naturally;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{
-    ArtifactReplacement, Change, ChangeValue, FlavorEffect, ImpactCause, ImpactDetail,
+    ArtifactReplacement, ChangeValue, FlavorEffect, Impact, ImpactCause, ImpactDetail,
     ImpactEntryKind, ImpactKind, RejectionScope,
 };
 
@@ -36,7 +36,7 @@ pub(super) struct SiblingKey<'a> {
 
 impl<'a> SiblingKey<'a> {
     /// Returns `None` if the description of a change to a profile cannot stand for several.
-    pub(crate) fn new(change: &'a Change<'a>) -> Option<Self> {
+    pub(crate) fn new(change: &'a Impact<'a>) -> Option<Self> {
         let before = match change.kind() {
             // The new outcome of maintenance is what matters.
             ImpactKind::Maintenance if change.after.is_some() => None,
@@ -78,7 +78,7 @@ impl<'a> SiblingKey<'a> {
 
 /// A change whose entry stands for one or more entries. Its `pools` are those of the first.
 pub(super) struct CombinedChange<'a> {
-    pub change: Change<'a>,
+    pub change: Impact<'a>,
     pub entries: usize,
     /// Replaces the description of `change`, if that cannot stand for the others.
     pub summary: Option<String>,
@@ -86,7 +86,7 @@ pub(super) struct CombinedChange<'a> {
 
 impl<'a> CombinedChange<'a> {
     /// `siblings` is not empty.
-    pub(crate) fn new(siblings: &[&Change<'a>]) -> Self {
+    pub(crate) fn new(siblings: &[&Impact<'a>]) -> Self {
         let mut change = siblings[0].clone();
         if siblings.len() == 1 {
             return Self { change, entries: 1, summary: None };
@@ -119,14 +119,14 @@ impl<'a> CombinedChange<'a> {
 }
 
 /// Counts the entries in which one property changes, unless all have the same values.
-fn describe_property_edits(siblings: &[&Change<'_>]) -> Option<String> {
+fn describe_property_edits(siblings: &[&Impact<'_>]) -> Option<String> {
     let first = siblings[0];
     let property = first.property?;
     if first.kind() != ImpactKind::Changed {
         return None;
     }
     let is_same =
-        |other: &&Change<'_>| (&other.before, &other.after) == (&first.before, &first.after);
+        |other: &&Impact<'_>| (&other.before, &other.after) == (&first.before, &first.after);
     if siblings.iter().all(is_same) {
         return None;
     }
@@ -143,7 +143,7 @@ fn describe_property_edits(siblings: &[&Change<'_>]) -> Option<String> {
 
 /// Returns the replaced provider images of all siblings, with their index in `images`.
 fn combine_replacements<'a>(
-    siblings: &[&Change<'a>],
+    siblings: &[&Impact<'a>],
     images: &[(&'a str, &'a str)],
 ) -> Vec<ArtifactReplacement<'a>> {
     let positions: HashMap<_, usize> = images.iter().copied().zip(0..).collect();

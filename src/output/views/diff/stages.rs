@@ -31,5 +31,5 @@ pub(super) fn describe_stage(
 }
 
 pub(super) fn build_finding(item: &AssessedItem<'_>, stage: &SkippedStage) -> ReportFinding {
-    ReportFinding::for_risk(item, KIND, &[], stage.finding.clone().into_finding())
+    ReportFinding::for_risk(item, KIND, &[], stage.finding.clone())
 }

@@ -18,13 +18,8 @@ pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {
         (ChangeState::Renamed, "renamed"),
     ];
     let objects = states.into_iter().filter_map(|(state, verb)| {
-        let count = assessment
-            .comparison
-            .diff
-            .objects
-            .iter()
-            .filter(|object| object.state == state)
-            .count();
+        let count =
+            assessment.comparison.objects.iter().filter(|object| object.state == state).count();
         (count > 0).then(|| format!("{} {verb}", pluralize(count, "object")))
     });
     let problems = format_counts(&[
@@ -62,7 +57,7 @@ pub(super) struct AffectedCounts {
 
 impl AffectedCounts {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
-        let changes = assessment.comparison.details.iter().flat_map(|details| &details.changes);
+        let changes = assessment.comparison.objects.iter().flat_map(|object| &object.impacts);
         let at_risk = assessment.items.iter().flat_map(|item| match &item.content {
             ItemContent::Risk(risk) => risk.pools.as_slice(),
             ItemContent::Hazard(hazard) => &hazard.pools,

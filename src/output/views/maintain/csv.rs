@@ -12,7 +12,7 @@ const PROFILES: &str =
 
 /// Writes one row per Shoot, window and component.
 #[must_use]
-pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
+pub(crate) fn shoots(shoots: &[ShootForecast<'_>]) -> String {
     let mut out = format!("{SHOOTS}\n");
     for shoot in shoots {
         for (window, entry) in shoot
@@ -65,7 +65,7 @@ fn format_cells(details: &VersionDetails<'_>) -> [String; 4] {
 
 /// Writes a `transition` row per classification change and a `stuck` row per missing upgrade path.
 #[must_use]
-pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
+pub(crate) fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
     let mut out = format!("{PROFILES}\n");
     for profile in profiles {
         let file = profile.place.file;

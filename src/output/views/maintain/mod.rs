@@ -10,7 +10,7 @@ mod summary;
 mod updates;
 
 pub(crate) use calendar::render_calendar_changes;
-pub use csv::{profiles as profiles_csv, shoots as shoots_csv};
+pub(crate) use csv::{profiles as profiles_csv, shoots as shoots_csv};
 pub(crate) use nodes::MaintainJson;
 pub(crate) use projects::ProjectUpdates;
 pub(crate) use summary::MaintenanceSummary;

@@ -7,7 +7,7 @@ use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
-use crate::ops::maintain::{FleetForecast, MaintainReport, NodesOnDate};
+use crate::ops::maintain::{MaintainReport, MaintenanceForecast, NodesOnDate};
 use crate::output::views::maintain::settings::{ChangedSetting, list_changed_settings};
 use crate::output::views::maintain::updates::{describe_date, write_omitted};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
@@ -51,7 +51,10 @@ struct JsonPoolUpdate<'a> {
 }
 
 impl<'a> MaintainJson<'a> {
-    pub(crate) fn new(forecast: &'a FleetForecast<'a>, withheld: &'a [UnknownAnswer]) -> Self {
+    pub(crate) fn new(
+        forecast: &'a MaintenanceForecast<'a>,
+        withheld: &'a [UnknownAnswer],
+    ) -> Self {
         let nodes = forecast.pool_updates().into_iter().map(|update| JsonPoolUpdate {
             shoot: update.shoot.qualified_name(),
             pool: update.pool,

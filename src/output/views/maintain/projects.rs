@@ -9,7 +9,7 @@ use crate::analysis::messages::{group_by_key, pluralize};
 use crate::analysis::projects::Projects;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
-use crate::ops::maintain::FleetForecast;
+use crate::ops::maintain::MaintenanceForecast;
 use crate::ops::maintain::SimulatedShoot;
 use crate::output::csv::write_record;
 use crate::output::views::maintain::settings::describe_changed_settings;
@@ -51,7 +51,7 @@ struct UpdatedShoot<'a> {
 }
 
 impl<'a> ProjectUpdates<'a> {
-    pub(crate) fn new(forecast: &'a FleetForecast<'_>, projects: &Projects) -> Self {
+    pub(crate) fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
         let mut by_project: BTreeMap<_, Vec<UpdatedShoot<'a>>> = BTreeMap::new();
         for (shoot, SimulatedShoot { item, .. }) in
             forecast.report.shoots.iter().zip(&forecast.shoots)

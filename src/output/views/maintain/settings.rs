@@ -10,7 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::SimulatedShoot;
 use crate::ops::maintain::{
-    FleetForecast, SettingChange, ShootForecast, WindowCleanup, list_cleanups,
+    MaintenanceForecast, SettingChange, ShootForecast, WindowCleanup, list_cleanups,
 };
 use crate::output::views::maintain::updates::{describe_date, write_omitted};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
@@ -30,7 +30,7 @@ pub(super) struct ChangedSetting {
 }
 
 /// Lists the changed settings of all Shoots by date.
-pub(super) fn list_changed_settings(forecast: &FleetForecast<'_>) -> Vec<ChangedSetting> {
+pub(super) fn list_changed_settings(forecast: &MaintenanceForecast<'_>) -> Vec<ChangedSetting> {
     let mut settings = Vec::new();
     for (shoot, SimulatedShoot { item, .. }) in forecast.report.shoots.iter().zip(&forecast.shoots)
     {

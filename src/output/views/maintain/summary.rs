@@ -12,7 +12,7 @@ use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::{
-    FleetForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome, VARIANT_REMARK, VariantChange,
+    MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome, VARIANT_REMARK, VariantChange,
 };
 use crate::output::views::maintain::nodes::write_nodes;
 use crate::output::views::maintain::projects::ProjectUpdates;
@@ -77,7 +77,7 @@ struct NextExpiration {
 }
 
 impl NextExpiration {
-    fn find(forecast: &FleetForecast<'_>) -> Option<Self> {
+    fn find(forecast: &MaintenanceForecast<'_>) -> Option<Self> {
         let date = forecast.shoots.iter().filter_map(|shoot| shoot.next_expiration).min()?;
         let affected = forecast.shoots.iter().filter(|shoot| shoot.next_expiration == Some(date));
         Some(Self { date, shoots: affected.map(|shoot| shoot.item.object.qualified()).collect() })
@@ -120,7 +120,7 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub(crate) fn new(forecast: &'a FleetForecast<'a>) -> Self {
+    pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
         let shoots = &forecast.report.shoots;
         let unknown = forecast.unanswered.len() + forecast.unknown.len();
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();

@@ -8,7 +8,7 @@ use crate::output::{Document, StyledText};
 
 /// Disables wrapping and abbreviation.
 const UNABRIDGED: MatchDisplayOptions =
-    MatchDisplayOptions { color: false, width: usize::MAX / 2, expand: true, explain: false };
+    MatchDisplayOptions { width: usize::MAX / 2, expand: true, explain: false };
 
 /// A group of equivalent machine types with a group of equivalent versions.
 #[derive(Clone, Copy, Debug)]

@@ -105,9 +105,7 @@ pub(super) fn describe_default(
     };
     let (version, only_deprecated) = match default {
         Ok(DefaultImageVersion::Kept) => return None,
-        Ok(DefaultImageVersion::Chosen { version, only_deprecated, .. }) => {
-            (version, *only_deprecated)
-        }
+        Ok(DefaultImageVersion::Chosen { version, only_deprecated }) => (version, *only_deprecated),
         Err(problem) => {
             let reason = describe_rejection(view, problem, image.is_some());
             return Some((MatchStatus::No, format!("{pool} is rejected: {reason}.")));

@@ -28,10 +28,10 @@ use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::machine_types::write_machine_types;
 use crate::output::views::unknown::write_unknown;
 
-pub use crate::ops::match_::{ArtifactContext, MatchQuery, QueryResult as MatchView};
+pub(crate) use crate::ops::match_::QueryResult as MatchView;
 pub(crate) use artifacts::render_by_machine_type as artifacts;
 pub(crate) use flavors::render_flavor;
-pub use json::{MatchReport, SCHEMA_VERSION, json};
+pub(crate) use json::MatchReport;
 pub(crate) use json::{ProfileViews, write_json};
 
 pub(crate) use messages::describe_replacement;
@@ -42,23 +42,13 @@ pub(crate) use versions::describe_lifecycle;
 const MAX_DETAILED_PAIRS: usize = 20;
 
 #[derive(Clone, Copy, Debug)]
-pub struct MatchDisplayOptions {
-    pub color: bool,
+pub(crate) struct MatchDisplayOptions {
     /// Width to wrap at, in columns.
     pub width: usize,
     /// List every version and machine type.
     pub expand: bool,
     /// Show every comparison in full, including the bit table.
     pub explain: bool,
-}
-
-/// The optional columns of `--quiet` output.
-#[derive(Clone, Copy, Debug)]
-pub struct QuietColumns {
-    /// The name of the profile comes first.
-    pub profile: bool,
-    /// The name of the machine type comes before image and version.
-    pub machine_type: bool,
 }
 
 /// Renders the result for one profile for a terminal.
@@ -87,16 +77,6 @@ pub(crate) fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions)
     messages::write_restrictions(view, options.expand, &mut out);
     write_unknown(view.unknown, &mut out);
     out
-}
-
-/// Renders `--quiet` output: one line per compatible image version, or per machine type if only
-/// images were requested.
-#[must_use]
-pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
-    let lines = views
-        .iter()
-        .map(|view| QuietLines::new(&MappedResult::new(view, None), columns.machine_type));
-    render_quiet(&lines.collect::<Vec<_>>(), columns.profile)
 }
 
 /// The `--quiet` output for one profile.
@@ -177,10 +157,3 @@ fn quiet_versions(view: &MappedResult<'_>, names_machine_type: bool, out: &mut S
         }
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ArtifactContext as Lookup, MatchDisplayOptions as Look, MatchQuery as Asking,
-    MatchView as ProfileView, QuietColumns as Columns,
-};

@@ -14,13 +14,12 @@ use crate::ops::migrate::{
     ProfileMigration,
 };
 
-pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
-pub use profile::lines;
+pub(crate) use pools::{PoolsReport, pool_lines, unjudged_line};
 pub(crate) use report::{MigrationReport, ReportOptions};
-pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
+pub(crate) use suggestions::SuggestionReport;
 
 /// The version of the JSON format.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum length of lists in text output.
 const MAX_LISTED: usize = 10;
@@ -36,7 +35,7 @@ fn describe_omitted(total: usize) -> Option<String> {
 /// The output of `cpcap migrate --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct MigrateReport<'a> {
+pub(crate) struct MigrateReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
     /// The profiles: CloudProfiles in the order of the files, then NamespacedCloudProfiles.
@@ -50,7 +49,7 @@ pub struct MigrateReport<'a> {
 
 /// A profile that cannot be migrated.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RefusedReport<'a> {
+pub(crate) struct RefusedReport<'a> {
     /// Its file.
     pub file: &'a str,
     /// The reason.
@@ -60,7 +59,7 @@ pub struct RefusedReport<'a> {
 /// The migration of one profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Profile<'a> {
+pub(crate) struct Profile<'a> {
     /// Its file.
     pub file: &'a str,
     /// The position of its document in the file, from 0.
@@ -99,7 +98,7 @@ pub struct Profile<'a> {
 /// A migration stage, which is a valid update of the previous one.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct StageReport {
+pub(crate) struct StageReport {
     /// Its step: `vocabulary`, `machine-types`, `images`, `provider` or `finish`.
     pub step: &'static str,
     /// The later steps that must be included for it to pass verification.
@@ -108,7 +107,7 @@ pub struct StageReport {
 
 /// A capability and its values, the preferred one first.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct Capability<'a> {
+pub(crate) struct Capability<'a> {
     /// Its name.
     pub name: &'a str,
     /// Its values.
@@ -118,7 +117,7 @@ pub struct Capability<'a> {
 /// The result of verifying a migration.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct ProofReport<'a> {
+pub(crate) struct ProofReport<'a> {
     /// Whether verification passed.
     pub holds: bool,
     /// How many combinations of machine type, image version and region were compared.
@@ -142,7 +141,7 @@ pub struct ProofReport<'a> {
 /// A combination whose image changes.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct DifferenceReport<'a> {
+pub(crate) struct DifferenceReport<'a> {
     /// The machine type.
     pub machine_type: &'a str,
     /// The image.
@@ -163,7 +162,7 @@ pub struct DifferenceReport<'a> {
 impl<'a> Profile<'a> {
     /// Builds the report for one profile.
     #[must_use]
-    pub fn new(file: &'a str, migration: &'a ProfileMigration) -> Self {
+    pub(crate) fn new(file: &'a str, migration: &'a ProfileMigration) -> Self {
         let capability = |(name, values): &'a (String, Vec<String>)| Capability { name, values };
         let changes = &migration.migrated;
         Self {
@@ -219,7 +218,10 @@ impl<'a> ProofReport<'a> {
 }
 
 /// Builds the JSON report.
-pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
+pub(crate) fn json<'a>(
+    plan: &'a MigrationPlan,
+    name: impl Fn(usize) -> &'a str,
+) -> MigrateReport<'a> {
     let profile = |migration: &'a ProfileMigration| Profile::new(name(migration.input), migration);
     let rejected = |(input, rejection): &(usize, MigrationFailure)| RefusedReport {
         file: name(*input),

@@ -10,7 +10,7 @@ use crate::ops::migrate::{PoolChange, PoolImageResult, PoolVerification};
 /// The worker pools of Shoots before and after a migration.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct PoolsReport<'a> {
+pub(crate) struct PoolsReport<'a> {
     /// How many Shoots were compared.
     pub shoots: usize,
     /// How many worker pools they have.
@@ -24,7 +24,7 @@ pub struct PoolsReport<'a> {
 /// A worker pool whose image changes.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct PoolReport<'a> {
+pub(crate) struct PoolReport<'a> {
     /// The file of the Shoot.
     pub file: &'a str,
     /// The position of its document in the file, from 0.
@@ -46,7 +46,7 @@ pub struct PoolReport<'a> {
 /// The image that a worker pool resolves to.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct GotReport<'a> {
+pub(crate) struct GotReport<'a> {
     /// The image.
     pub image: &'a str,
     /// The version of the image.
@@ -100,7 +100,7 @@ impl<'a> GotReport<'a> {
 
 /// Describes the comparison as text.
 #[must_use]
-pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
+pub(crate) fn pool_lines(pools: &PoolVerification) -> Vec<String> {
     let mut lines = Vec::new();
     if pools.shoots > 0 {
         lines.push(format!(
@@ -135,7 +135,7 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
 
 /// Lists the Shoots that were not verified.
 #[must_use]
-pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
+pub(crate) fn unjudged_line(pools: &PoolVerification) -> Option<String> {
     let count = pools.unjudged.len();
     let names = messages::truncate_list(&pools.unjudged, MAX_LISTED, "and ").join(", ");
     let hint = if count > MAX_LISTED { " (see --format json)" } else { "" };

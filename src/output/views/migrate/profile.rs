@@ -15,24 +15,13 @@ use crate::output::findings::format_counts;
 /// How many machine types or versions a reason names without `--expand`.
 const MAX_NAMED: usize = 3;
 
-/// What the released [`ProfileMigration`] has no field for.
+/// What is shown beside a [`ProfileMigration`], and in how much detail.
 #[derive(Clone, Copy)]
 pub(super) struct ProfileDetails<'d> {
     pub pairs: &'d PairSummary,
     pub progress: &'d ProfileProgress,
     /// Whether to show sizes, redundant fields and whole lists.
     pub expand: bool,
-}
-
-/// Describes one profile's migration as text.
-#[must_use]
-pub fn lines(migration: &ProfileMigration) -> Vec<String> {
-    let advice = migration.proof.as_ref().map_or(0, |proof| proof.advice.len());
-    let progress = ProfileProgress { advice, ..ProfileProgress::default() };
-    let differences = migration.proof.as_ref().map_or(0, |proof| proof.differences.len());
-    let pairs = PairSummary { differences, ..PairSummary::default() };
-    let details = ProfileDetails { pairs: &pairs, progress: &progress, expand: true };
-    describe_profile(migration, details)
 }
 
 pub(super) fn describe_profile(

@@ -97,7 +97,7 @@ pub(super) fn describe_types_without_image(pairs: &PairSummary) -> Option<Remark
 }
 
 /// Returns a clause for the machine types of all profiles that lose their last image.
-pub(super) fn summarize_types_without_image(pairs: &[PairSummary]) -> Option<String> {
+pub(super) fn summarize_types_without_image(pairs: &[&PairSummary]) -> Option<String> {
     let names: Vec<_> = pairs.iter().flat_map(|pairs| &pairs.without_image).collect();
     match names[..] {
         [] => None,
@@ -110,7 +110,7 @@ pub(super) fn summarize_types_without_image(pairs: &[PairSummary]) -> Option<Str
 
 /// `progress` is parallel to `pairs`.
 pub(super) fn summarize_unverified_switches(
-    pairs: &[PairSummary],
+    pairs: &[&PairSummary],
     progress: &[ProfileProgress],
 ) -> Option<String> {
     let (machine_types, versions): (BTreeSet<_>, BTreeSet<_>) = progress

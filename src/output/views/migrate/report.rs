@@ -9,9 +9,7 @@ use super::remaining::{
 use super::{pool_lines, unjudged_line};
 use crate::analysis::messages::{capitalize, pluralize};
 use crate::gardener::flavor_map::comparison::PairEffect;
-use crate::ops::migrate::{
-    DetailedPlan, MigrationPlan, PairSummary, ProfileMigration, ProfileProgress,
-};
+use crate::ops::migrate::{MigrationPlan, PairSummary, ProfileMigration, ProfileProgress};
 use crate::output::views::diff::ReportStatus;
 use crate::output::views::edit_review::{EditReview, ReviewDetail, WriteObstacle};
 use crate::output::{Color, Document, StyledText, TextStyle};
@@ -55,11 +53,16 @@ pub(crate) struct ReportOptions {
 impl MigrationReport {
     /// `progress` is parallel to the profiles, and `file` returns the name of an input.
     pub(crate) fn new<'a>(
-        DetailedPlan { plan, pairs, harmed_children, variant_switches }: &DetailedPlan,
+        plan: &MigrationPlan,
         progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
         ReportOptions { is_input_complete, quiet, expand, is_forced }: ReportOptions,
     ) -> Self {
+        let MigrationPlan { harmed_children, variant_switches, .. } = plan;
+        let unchanged = PairSummary::default();
+        let proofs = plan.profiles.iter().map(|profile| profile.proof.as_ref());
+        let pairs =
+            &Vec::from_iter(proofs.map(|proof| proof.map_or(&unchanged, |proof| &proof.pairs)));
         let profiles = plan.profiles.iter().zip(pairs).zip(progress);
         let profiles = profiles.map(|((profile, pairs), progress)| {
             (profile, ProfileDetails { pairs, progress, expand })
@@ -122,6 +125,7 @@ impl MigrationReport {
             .or_else(|| {
                 pairs
                     .iter()
+                    .copied()
                     .find_map(summarize_losses)
                     .map(|loss| summarize_types_without_image(pairs).unwrap_or(loss))
             })
@@ -277,7 +281,7 @@ fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
 }
 
 /// A pair is repaired only if it now runs.
-fn describe_repairs(pairs: &[PairSummary]) -> Option<String> {
+fn describe_repairs(pairs: &[&PairSummary]) -> Option<String> {
     let count = |effect| pairs.iter().map(|pairs| pairs.count(effect)).sum::<usize>();
     let describe = |count: usize| format!("{} of machine type and image", pluralize(count, "pair"));
     match (count(PairEffect::Repaired), count(PairEffect::Rejected)) {

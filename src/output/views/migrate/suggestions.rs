@@ -13,7 +13,7 @@ const MAX_USERS: usize = 3;
 /// A capability that could replace a naming convention.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct SuggestionReport<'a> {
+pub(crate) struct SuggestionReport<'a> {
     /// Its name.
     pub name: &'a str,
     /// Its values, the preferred one first.
@@ -31,7 +31,7 @@ pub struct SuggestionReport<'a> {
 /// Machine types with a value.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct MachineTypesReport<'a> {
+pub(crate) struct MachineTypesReport<'a> {
     /// The value.
     pub value: &'a str,
     /// Their names.
@@ -41,7 +41,7 @@ pub struct MachineTypesReport<'a> {
 /// Versions that become flavors of one version.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct UnitedReport<'a> {
+pub(crate) struct UnitedReport<'a> {
     /// The image.
     pub image: &'a str,
     /// The resulting version.
@@ -56,7 +56,7 @@ pub struct UnitedReport<'a> {
 /// A version that becomes a flavor.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct MemberReport<'a> {
+pub(crate) struct MemberReport<'a> {
     /// The version.
     pub version: &'a str,
     /// The value that its flavors get.

@@ -11,7 +11,7 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
 
 /// Renders resolved Shoots as CSV.
 #[must_use]
-pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
+pub(crate) fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
     for shoot in shoots {
         let shoot_values: Vec<String> =

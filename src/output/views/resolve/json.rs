@@ -6,23 +6,23 @@ use serde::Serialize;
 use crate::analysis::messages::artifacts;
 use crate::analysis::messages::codes::codes;
 use crate::analysis::profile_errors::UnknownAnswer;
+use crate::base::finding::ErrorType;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::yaml::AnnotationStep;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::shoot::{DefaultSource, DefaultedField};
-use crate::linter::rules::shoot::violations::error_type_name;
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue, ShootRejection};
 use crate::output::views::resolve::messages;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap resolve --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct ResolveReport<'a> {
+pub(crate) struct ResolveReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The reference time for classifications, in RFC 3339 format.
@@ -161,7 +161,7 @@ struct JsonRejection<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
+pub(crate) fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
     ResolveReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
@@ -242,7 +242,7 @@ fn convert_rejection<'v>(
         pool: error.pool.and_then(|index| shoot.pools.get(index)).map(|pool| pool.name),
         rule: error.rule,
         field: &error.field,
-        error_type: error_type_name(error.rule, error.error_type),
+        error_type: error.error_type.map(ErrorType::as_str),
         message: &error.message,
     }
 }

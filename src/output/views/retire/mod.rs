@@ -19,11 +19,10 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
+use crate::compare::verdict::Assessment;
 use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ShootForecast};
-use crate::ops::retire::{
-    Retirement, RetirementDetails, RetirementState, ShootOutlook, UserForecast,
-};
-use crate::output::views::diff::{DiffReport, EditEffects};
+use crate::ops::retire::{Retirement, RetirementState, ShootOutlook, UserForecast};
+use crate::output::views::diff::DiffReport;
 use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
 
 pub(crate) use groups::PlanGroups;
@@ -33,7 +32,7 @@ use steps::StepSubject;
 pub(crate) use unbootable::describe_unbootable_targets;
 
 /// The version of the JSON format.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum number of versions or Shoots listed in a sentence.
 const MAX_NAMES: usize = 8;
@@ -52,7 +51,7 @@ codes!(RetirementState {
 /// array of these.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct RetireReport<'a> {
+pub(crate) struct RetireReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
     /// The kind of entry.
@@ -153,7 +152,7 @@ pub struct RetireReport<'a> {
 
 /// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RetirementAction {
+pub(crate) enum RetirementAction {
     /// Deprecate the entry.
     Announce,
     /// Wait for the expiration date.
@@ -177,7 +176,7 @@ codes!(RetirementAction {
 /// A step of the plan.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonStep")]
-pub struct RetirementStep {
+pub(crate) struct RetirementStep {
     /// `announce`: deprecate the entry. `wait`: wait for its expiration. `move`: update the Shoots.
     /// `children`: remove it from NamespacedCloudProfiles. `remove`: remove it from the
     /// CloudProfile.
@@ -194,7 +193,7 @@ pub struct RetirementStep {
 /// An object in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonObject")]
-pub struct EditedObjectJson<'a> {
+pub(crate) struct EditedObjectJson<'a> {
     /// Its kind.
     pub kind: &'static str,
     /// Its namespace.
@@ -218,7 +217,7 @@ impl<'a> EditedObjectJson<'a> {
 /// An edit of the profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonEdit")]
-pub struct RetirementEditJson<'a> {
+pub(crate) struct RetirementEditJson<'a> {
     /// Whether the file can be edited without side effects.
     pub possible: bool,
     /// Whether the edit is possible and the API server would accept it.
@@ -249,7 +248,7 @@ impl RetirementEditJson<'_> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonUser")]
-pub struct RetirementShootJson<'a> {
+pub(crate) struct RetirementShootJson<'a> {
     /// Whether the control plane uses it.
     pub control_plane: bool,
     /// The worker pools that use it.
@@ -259,18 +258,10 @@ pub struct RetirementShootJson<'a> {
 }
 
 impl<'a> RetireReport<'a> {
-    /// Builds the report as of `now`.
-    #[must_use]
-    pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a EditEffects<'a>>, now: Time) -> Self {
-        let details = RetirementDetails::from_released(plan);
-        Self::from_forecast(plan, &details, plan.forecast_shoots(now), changes)
-    }
-
-    pub(crate) fn from_forecast(
+    pub(crate) fn new(
         plan: &'a Retirement<'a>,
-        details: &RetirementDetails,
         forecasts: Vec<UserForecast<'a>>,
-        changes: Option<&'a EditEffects<'a>>,
+        assessment: Option<&'a Assessment<'a>>,
     ) -> Self {
         let object = |item: &'a DecodedObject<'a>| EditedObjectJson::new(item, plan.sources);
         let fails = |user: &UserForecast<'_>| {
@@ -306,7 +297,7 @@ impl<'a> RetireReport<'a> {
             until: plan.until,
             edit: edit(RetirementState::Announce),
             namespaced_cloud_profiles: plan.children.iter().copied().map(object).collect(),
-            fails: details.breaks_maintenance || forecasts.iter().any(fails),
+            fails: plan.breaks_maintenance || forecasts.iter().any(fails),
             shoot_objects: forecasts.iter().map(|user| user.item).collect(),
             shoots: forecasts.into_iter().map(user).collect(),
             unjudged: plan.unjudged.iter().copied().map(object).collect(),
@@ -320,13 +311,13 @@ impl<'a> RetireReport<'a> {
             removal: edit(RetirementState::Removable),
             steps: Vec::new(),
             stuck: &plan.stuck,
-            lost_upgrade_paths: details.lost_upgrade_paths.clone(),
-            failing_shoots: details.failing_shoots.clone(),
-            is_override: details.is_override,
-            needs_force: details.needs_force,
-            profile_shoots: details.profile_shoots,
-            is_unannounced_removal: details.is_unannounced_removal,
-            diff: changes.map(EditEffects::json),
+            lost_upgrade_paths: plan.lost_upgrade_paths.clone(),
+            failing_shoots: plan.failing_shoots.clone(),
+            is_override: plan.is_override,
+            needs_force: plan.needs_force,
+            profile_shoots: plan.profile_shoots,
+            is_unannounced_removal: plan.is_unannounced_removal,
+            diff: assessment.map(|assessment| DiffReport::new(assessment, plan.sources)),
         };
         report.fails |= report.fails_for_unknown_shoots(plan);
         report.steps = report.list_steps(plan, &StepSubject::new(plan));
@@ -539,10 +530,3 @@ fn describe_unreadable_field(
     let value = required_fields::field_label(item, path);
     format!("{value} of {object} ({}:{line})", source.name())
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    EditedObjectJson as Object, RetirementAction as Action, RetirementEditJson as Edit,
-    RetirementShootJson as User, RetirementStep as Step,
-};

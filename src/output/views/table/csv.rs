@@ -14,7 +14,7 @@ use crate::output::views::table::json::convert_compatibility;
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
     // Buffering avoids a dynamic call for each part of a record.
     let mut out = BufWriter::with_capacity(1 << 16, out);
     let Some(first) = tables.first() else {

@@ -14,12 +14,12 @@ use crate::ops::table::{
 };
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap table --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Tables<'a> {
+pub(crate) struct Tables<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The reference time for classifications, in RFC 3339 format.
@@ -286,7 +286,7 @@ struct DefaultVersion<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'a>(tables: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
+pub(crate) fn json<'a>(tables: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
     Tables {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),

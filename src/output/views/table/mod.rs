@@ -11,9 +11,9 @@ mod names;
 mod notation;
 mod text;
 
-pub use csv::write as write_csv;
+pub(crate) use csv::write as write_csv;
 pub(crate) use headings::ColumnHeading;
-pub use json::{SCHEMA_VERSION, Tables, json};
+pub(crate) use json::{Tables, json};
 pub(crate) use labels::TableTexts;
 pub(crate) use markdown::render_markdown as markdown;
 pub(crate) use names::{column_group, column_names};
@@ -22,7 +22,7 @@ pub(crate) use text::render_text as text;
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub struct TableDisplayOptions {
+pub(crate) struct TableDisplayOptions {
     /// The terminal width in columns.
     pub width: usize,
     /// Use ASCII symbols. Names from manifests are unchanged.

@@ -8,7 +8,7 @@ const HEADING: &str = "file,kind,namespace,profile,what,image,name,presence,user
 
 /// Renders usage as CSV.
 #[must_use]
-pub fn csv(view: UsesView<'_>) -> String {
+pub(crate) fn csv(view: UsesView<'_>) -> String {
     let mut out = format!("{HEADING}\n");
     for profile in view.profiles() {
         for entry in view.entries(profile) {

@@ -11,12 +11,12 @@ use crate::analysis::uses::{
 use crate::output::views::uses::{UsesView, messages};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap uses --format json`. It covers only the objects in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct UsesReport<'a> {
+pub(crate) struct UsesReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The number of objects in the input that could use a profile.
@@ -148,7 +148,7 @@ struct Referred<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json(view: UsesView<'_>) -> UsesReport<'_> {
+pub(crate) fn json(view: UsesView<'_>) -> UsesReport<'_> {
     UsesReport {
         schema_version: SCHEMA_VERSION,
         known: Known { namespaced_cloud_profiles: view.uses.children, shoots: view.uses.shoots },

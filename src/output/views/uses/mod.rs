@@ -11,11 +11,11 @@ use crate::base::source::Sources;
 use crate::output::Document;
 use crate::output::profile_order::{Kinship, order_parents_first};
 
-pub use csv::csv;
-pub use json::{SCHEMA_VERSION, UsesReport, json};
+pub(crate) use csv::csv;
+pub(crate) use json::{UsesReport, json};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum UsageFilter {
+pub(crate) enum UsageFilter {
     #[default]
     All,
     Used,
@@ -23,7 +23,7 @@ pub enum UsageFilter {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct UsesView<'v> {
+pub(crate) struct UsesView<'v> {
     pub uses: &'v UsageIndex<'v>,
     pub sources: &'v Sources,
     pub filter: UsageFilter,
@@ -72,7 +72,3 @@ impl<'v> UsesView<'v> {
         })
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{UsageFilter as Filter, UsesView as View};

@@ -8,13 +8,13 @@ mod text;
 use crate::analysis::landscape::DecodedObject;
 use crate::gardener::merge::Verb;
 
-pub use json::{VerbsReport, json};
-pub use rbac::{RbacSubject, rbac};
+pub(crate) use json::{VerbsReport, json};
+pub(crate) use rbac::{RbacSubject, rbac};
 pub(crate) use text::render_table;
 
 /// The verbs that are required to apply a NamespacedCloudProfile.
 #[derive(Debug)]
-pub struct RequiredVerbs<'a> {
+pub(crate) struct RequiredVerbs<'a> {
     pub item: &'a DecodedObject<'a>,
     pub file: &'a str,
     /// Whether it is updated, not created.
@@ -31,7 +31,3 @@ fn spelling_note(requirements: &[RequiredVerbs<'_>]) -> Option<&'static str> {
          modify-spec-machineimages.",
     )
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{RbacSubject as Subject, RequiredVerbs as Needs};

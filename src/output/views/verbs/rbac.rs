@@ -14,7 +14,7 @@ const RBAC: &str = "rbac.authorization.k8s.io";
 const PLACEHOLDER: &str = "REPLACE-ME";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RbacSubject {
+pub(crate) enum RbacSubject {
     User(String),
     Group(String),
     ServiceAccount { namespace: String, name: String },
@@ -36,7 +36,7 @@ impl RbacSubject {
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub fn rbac(
+pub(crate) fn rbac(
     requirements: &[RequiredVerbs<'_>],
     name: &str,
     subjects: &[&RbacSubject],

@@ -36,7 +36,7 @@ fn a_misspelled_key_is_unused_although_the_object_changes() {
         "{report}"
     );
     assert!(
-        report.starts_with("! Passed, but in chart/values.yaml, nothing reads the key `taem`")
+        report.starts_with("✗ Failed: the change adds an error to chart/values.yaml")
             && report.contains("shop → none"),
         "{report}"
     );

@@ -61,9 +61,9 @@ fn a_baseline_matches_behind_a_link() {
     assert_exit_code(&dir, &links, &[&linked], 0);
 }
 
-/// 7fc3f477 recorded paths as they were typed, and abcc3ea6 resolves their links first.
+/// A stored baseline may have a path as it was typed, or with its links resolved.
 #[test]
-fn released_baselines_match_behind_a_link() {
+fn stored_baselines_match_behind_a_link() {
     let (dir, links) = create_linked_repository("baseline: known.json");
     dir.run(&["lint", "--write-baseline"]);
     let resolved = std::fs::read_to_string(dir.path().join("known.json")).unwrap();

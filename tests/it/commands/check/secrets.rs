@@ -50,7 +50,11 @@ fn plant(mut rng: Rng, revision: u8) -> Value {
 }
 
 fn write_yaml(value: &Value, indentation: usize, is_flow: bool) -> String {
-    let text = if is_flow { value.to_string() } else { cpcap::yaml::write(value).unwrap() };
+    let text = if is_flow {
+        value.to_string()
+    } else {
+        cpcap::internal::base::yaml::write(value).unwrap()
+    };
     text.lines().map(|line| format!("{:indentation$}{line}\n", "")).collect()
 }
 
@@ -111,7 +115,10 @@ fn damage(text: &str, rng: &mut Rng) -> String {
             _ => format!("{line}: x"),
         };
         let damaged = lines.join("\n") + "\n";
-        if !cpcap::yaml::read(&damaged).iter().all(cpcap::yaml::Document::readable) {
+        if !cpcap::internal::base::yaml::read(&damaged)
+            .iter()
+            .all(cpcap::internal::base::yaml::YamlDocument::readable)
+        {
             return damaged;
         }
     }

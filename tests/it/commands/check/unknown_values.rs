@@ -56,6 +56,7 @@ fn the_neighbor_of_a_finding_is_hidden() {
     for key in list_keys() {
         for addition in [
             format!("  unknownField:\n    {key}: zq{MARKER}\n"),
+            format!("  {key}: zq{MARKER}\n"),
             format!("  purpose: {{{key}: zq{MARKER}}}\n"),
             format!("{EXTENSION}      {key}: zq{MARKER}\n  Purpose: testing\n"),
         ] {
@@ -192,4 +193,33 @@ fn a_credential_stays_hidden_under_another_key() {
     dir.write("chart/values.yaml", format!("token: zq{MARKER}2\n"));
     assert_no_marker(&dir, &template);
     assert!(report_with(&dir, &[]).contains("target: (hidden) → (hidden)"));
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_word_from_an_encrypted_file_is_hidden_as_an_invalid_name() {
+    let template = fixture("shoot.yaml").replace("m5.large", "{{ .Values.machine }}");
+    let values = |machine: &str| {
+        let ciphertext = "ENC[AES256_GCM,data:eA==,type:str]";
+        format!("machine: {machine}\npassword: {ciphertext}\nsops:\n  mac: {ciphertext}\n")
+    };
+    let dir = Dir::with(&[
+        (
+            ".cpcap.yaml",
+            "landscapes: [{name: live, sources: [path: profile.yaml, helm: {chart: chart}]}]\n",
+        ),
+        ("profile.yaml", &fixture("profile.yaml")),
+        ("chart/Chart.yaml", CHART),
+        ("chart/templates/shoot.yaml", &template),
+        ("chart/values.yaml", &values("m5.large")),
+    ]);
+    commit(&dir);
+    dir.write("chart/values.yaml", values("zqsesame"));
+    for command in ["lint", "check"] {
+        for format in formats(command) {
+            let ran = dir.run(&[command, "--format", &format]);
+            assert_eq!(ran.exit.code(), 1, "{}", ran.stderr);
+            assert!(!(ran.stdout.clone() + &ran.stderr).contains("zqsesame"), "{}", ran.stdout);
+        }
+    }
 }

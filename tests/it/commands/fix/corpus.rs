@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use cpcap::base::config::{ProviderRules, Settings};
-use cpcap::base::model::time::Time;
+use cpcap::internal::base::config::{ProviderRules, Settings};
+use cpcap::internal::base::model::time::Time;
 use serde_json::Value;
 
 use crate::commands::fix::property::{Case, assert_fix_properties};

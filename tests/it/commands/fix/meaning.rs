@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::base::finding::{Finding, Origin};
-use cpcap::base::yaml;
-use cpcap::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
+use cpcap::internal::base::finding::{Finding, Origin};
+use cpcap::internal::base::yaml;
+use cpcap::internal::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
 
 /// The differences between two files that the fixed findings do not explain.
 pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {

@@ -11,13 +11,13 @@ mod shared_sources;
 
 use std::collections::BTreeSet;
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::{Gates, Settings};
-use cpcap::base::finding::{Finding, Severity};
-use cpcap::base::model::time::Time;
-use cpcap::base::source::{FileId, Source, Sources};
-use cpcap::check::fix::{FixJob, FixResult, fix};
-use cpcap::check::lint::lint;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::{Gates, Settings};
+use cpcap::internal::base::finding::{Finding, Severity};
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::source::{FileId, Source, Sources};
+use cpcap::internal::linter::lint::lint;
+use cpcap::internal::ops::lint::fix::{FixJob, FixResult, fix};
 
 use crate::common::Dir;
 

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use cpcap::base::yaml;
-use cpcap::cli::Exit;
+use cpcap::internal::base::yaml;
+use cpcap::internal::cli::Exit;
 use fastrand::Rng;
 use serde_json::{Value, json};
 

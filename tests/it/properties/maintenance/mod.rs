@@ -6,17 +6,18 @@ mod ends;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use cpcap::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::base::model::cursor::Cursor;
-use cpcap::base::model::shoot::Shoot;
-use cpcap::base::model::time::Time;
-use cpcap::base::model::version::Version;
-use cpcap::base::yaml;
-use cpcap::gardener::effective;
-use cpcap::gardener::maintenance::{
+use super::corpus::targets::objects::settle;
+use cpcap::internal::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap::internal::base::model::cursor::Cursor;
+use cpcap::internal::base::model::shoot::Shoot;
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::model::version::Version;
+use cpcap::internal::base::yaml;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::maintenance::{
     Cluster, Maintenance, Outcome, PlanCache, UpdateMethod, just_after,
 };
-use cpcap::gardener::matching::Matcher;
+use cpcap::internal::gardener::matching::Matcher;
 use fastrand::Rng;
 
 const RUNS: u64 = 400;
@@ -190,7 +191,7 @@ fn maintenance_never_downgrades() {
 #[test]
 fn maintenance_windows_reach_a_fixed_point() {
     for_each_case(|maintenance, cluster, now, context| {
-        let windows = maintenance.settle(cluster, now);
+        let windows = settle(maintenance, cluster, now);
         let matcher = maintenance.matcher();
         let versions = matcher.versions().len() + matcher.profile().kubernetes_versions.len();
         assert!(

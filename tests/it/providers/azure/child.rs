@@ -324,8 +324,13 @@ fn merging_adds_machine_types_that_the_parent_lacks() {
             let part = child.part.unwrap();
             let merged =
                 child.provider.merged(&parent_part.config, &part.config, &child.parent.vocabulary);
-            cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)
-                .unwrap()
+            cpcap::internal::gardener::provider::merge::render(
+                child.provider,
+                &merged,
+                parent_part,
+                part,
+            )
+            .unwrap()
         })
     };
     let types = |list: &str| format!("    machineTypes: {list}\n");

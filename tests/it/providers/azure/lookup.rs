@@ -1,8 +1,8 @@
 //! Azure: image lookup and accelerated networking for workers.
 
-use cpcap::gardener::effective;
-use cpcap::gardener::provider::azure::PROVIDER;
-use cpcap::gardener::provider::lookup::Catalog;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::provider::azure::PROVIDER;
+use cpcap::internal::gardener::provider::lookup::Catalog;
 
 use super::{DOMAINS, FLAVOR, IMAGE, OLD, config, core, entries};
 use crate::providers::run::{look_up, on_profile};

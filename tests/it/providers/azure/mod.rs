@@ -3,7 +3,7 @@
 mod child;
 mod lookup;
 
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};

@@ -2,7 +2,7 @@
 
 mod child;
 
-use cpcap::gardener::provider::part::{Undecodable, Webhook};
+use cpcap::internal::gardener::provider::part::{Undecodable, Webhook};
 
 use super::run::{look_up, mutated, pointed, undecodable};
 use super::{VOCABULARY, validator};

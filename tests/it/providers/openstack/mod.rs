@@ -4,7 +4,7 @@ mod children;
 mod constraints;
 mod settings;
 
-use cpcap::gardener::provider::part::Webhook;
+use cpcap::internal::gardener::provider::part::Webhook;
 
 use crate::providers::run::{artifact, mutated, pointed, undecodable};
 use crate::providers::{VOCABULARY, validator};

@@ -1,11 +1,11 @@
 //! Entries lost when merging a child's `providerConfig` into its parent's, and child settings that
 //! provider-local does not check.
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::Operation;
-use cpcap::base::finding::Finding;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::lint_with_context;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::Operation;
+use cpcap::internal::base::finding::Finding;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::linter::lint::lint_with_context;
 
 use crate::providers::rules::settings;
 

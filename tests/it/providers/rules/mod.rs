@@ -9,12 +9,12 @@ mod shoots;
 mod webhooks;
 mod words;
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::{Operation, Settings};
-use cpcap::base::finding::{Finding, Severity};
-use cpcap::base::model::time::Time;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::lint_with_context;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::{Operation, Settings};
+use cpcap::internal::base::finding::{Finding, Severity};
+use cpcap::internal::base::model::time::Time;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::linter::lint::lint_with_context;
 
 fn settings(operation: Operation) -> Settings {
     Settings { operation, ..Settings::at(Time::parse("2026-08-21T00:00:00Z").unwrap()) }

@@ -3,17 +3,17 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
-use cpcap::analysis::resolution::parents::MergedChild;
-use cpcap::base::config::{Operation, ProviderRules};
-use cpcap::base::finding::{Finding, Origin};
-use cpcap::base::model::path::PathStep;
-use cpcap::check::rules::provider::errors::report_errors;
-use cpcap::check::rules::{ParentContext, ProviderConfigView, RuleCheck};
-use cpcap::gardener::capability::Vocabulary;
-use cpcap::gardener::effective;
-use cpcap::gardener::matching::Matcher;
-use cpcap::gardener::provider::fault::{WebhookError, WebhookErrorKind};
+use cpcap::internal::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
+use cpcap::internal::analysis::resolution::parents::MergedChild;
+use cpcap::internal::base::config::{Operation, ProviderRules};
+use cpcap::internal::base::finding::{Finding, Origin};
+use cpcap::internal::base::model::path::PathStep;
+use cpcap::internal::gardener::capability::Vocabulary;
+use cpcap::internal::gardener::effective;
+use cpcap::internal::gardener::matching::Matcher;
+use cpcap::internal::gardener::provider::fault::{WebhookError, WebhookErrorKind};
+use cpcap::internal::linter::rules::provider::errors::report_errors;
+use cpcap::internal::linter::rules::{ParentContext, ProviderConfigView, RuleCheck};
 use serde_json::Value;
 
 use crate::common::provider::{lint, with_child, with_profile};
@@ -39,7 +39,7 @@ fn typed(view: &ProviderConfigView<'_>, among: Option<ParentContext<'_>>) -> Vec
         let mut reporter = rule.reporter_of(view.item, &mut found).among(among);
         reporter.report(rejection);
     }
-    for rule in cpcap::check::rules::all() {
+    for rule in cpcap::internal::linter::rules::all() {
         if let RuleCheck::Provided(check) = rule.check {
             let mut reporter = rule.reporter_of(view.item, &mut found).among(among);
             check(view, &mut reporter);
@@ -146,7 +146,7 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
             if case["area"] == "provider-namespaced" {
                 provided.mutate_child(&mut core, &parent.vocabulary);
             }
-            cpcap::gardener::merge::apply_defaults(&mut core);
+            cpcap::internal::gardener::merge::apply_defaults(&mut core);
             let together = MergedChild::new(&core, parent);
             let core = &together.uniform;
             let whole = &together.merged.profile;

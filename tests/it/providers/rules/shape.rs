@@ -1,7 +1,7 @@
 //! Malformed `providerConfig`: each mistake produces one finding, with a fix if the intent is
 //! clear.
 
-use cpcap::base::finding::Severity;
+use cpcap::internal::base::finding::Severity;
 
 use crate::providers::rules::{BOTH, HEADER, MAPPED, lint_object, profile};
 

@@ -1,10 +1,10 @@
 //! Provider webhook checks of Shoots against their profile: OpenStack constraints and metal-stack
 //! pool settings.
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::{Operation, ProviderRules, Settings};
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::lint_with_context;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::{Operation, ProviderRules, Settings};
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::linter::lint::lint_with_context;
 
 use crate::providers::rules::settings;
 
@@ -90,7 +90,7 @@ fn lint_with_settings(
         assert!(!finding.rule.starts_with("schema/"), "{finding:?}");
         finding.rule.starts_with("provider/")
     });
-    let line = |finding: &cpcap::base::finding::Finding| {
+    let line = |finding: &cpcap::internal::base::finding::Finding| {
         let field = finding.field.to_string();
         let field = field.trim_start_matches("spec.provider.");
         format!(

@@ -1,9 +1,9 @@
 //! What webhooks validate on create, on update, during deletion and for children.
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::Operation;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::lint_with_context;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::Operation;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::linter::lint::lint_with_context;
 
 use crate::providers::rules::{BOTH, HEADER, MAPPED, OWN, child, errors, profile, settings};
 

@@ -1,9 +1,9 @@
 //! Provider-specific messages, and which entry a finding points to.
 
-use cpcap::analysis::landscape::InputFile;
-use cpcap::base::config::Operation;
-use cpcap::base::source::{Source, Sources};
-use cpcap::check::lint::lint_with_context;
+use cpcap::internal::analysis::landscape::InputFile;
+use cpcap::internal::base::config::Operation;
+use cpcap::internal::base::source::{Source, Sources};
+use cpcap::internal::linter::lint::lint_with_context;
 
 use crate::providers::rules::{
     BOTH, HEADER, OWN, child, lint_object, messages, profile, settings, versions,
@@ -17,7 +17,7 @@ fn the_extension_rejects_an_undecodable_provider_config() {
         found
             .iter()
             .filter(|finding| finding.rule == rule)
-            .all(|finding| finding.origin == cpcap::base::finding::Origin::Provider)
+            .all(|finding| finding.origin == cpcap::internal::base::finding::Origin::Provider)
     };
     assert!(
         found.len() > 1

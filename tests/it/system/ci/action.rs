@@ -434,7 +434,7 @@ fn the_action_builds_without_a_release_and_caches_by_source() {
         assert!(install(&dir, "Build cpcap", version).0.status.success());
     }
     let top = dir.path().display();
-    let command = format!("install --locked --profile quick --root {top}/runner/cpcap");
+    let command = format!("install --locked --root {top}/runner/cpcap");
     assert_eq!(
         std::fs::read_to_string(dir.path().join("built")).unwrap(),
         format!(

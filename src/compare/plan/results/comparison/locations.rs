@@ -1,31 +1,32 @@
 //! Moves the locations of a comparison to the source lines that the change edits.
 
-use super::{Comparison, ObjectDetails};
+use super::Comparison;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::source_map::{Reach, SourceMap};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
-use crate::compare::impact::{Change, ChangeValue, ImpactKind, ShootRisk};
-use crate::compare::plan::results::comparison::UncertainRisks;
-use crate::compare::plan::{NodePlan, OpenQuestion};
+use crate::compare::impact::{ChangeValue, Impact, ImpactKind, ShootRisk};
+use crate::compare::plan::results::changed::UncertainRisks;
+use crate::compare::plan::{ChangedObject, NodePlan, OpenQuestion};
 
 const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
 const CLASSIFICATION_FIELDS: &[&str] = &["classification", "lifecycle", "startTime"];
 
 impl Comparison<'_> {
-    /// Traces every location, and then fills in the released impacts.
+    /// Traces every location.
     pub(in crate::compare::plan) fn locate_in_sources(&mut self, sources: &Sources) {
         let map = SourceMap::new(sources);
         let mut removals = Vec::new();
-        for (object, details) in self.diff.objects.iter().zip(&mut self.details) {
-            details.origin = locate_name(object.item.name_at(), &map);
+        for object in &mut self.objects {
+            object.origin = locate_name(object.item.name_at(), &map);
             let manifest = locate_object(object.item);
-            let name = details.origin.unwrap_or_else(|| object.item.name_at());
+            let name = object.origin.unwrap_or_else(|| object.item.name_at());
             // The reader can edit only the manifest of a Shoot, and not its export.
+            let is_shoot = object.is_shoot();
             let is_exported = |place: Place| {
-                object.item.is_shoot() && is_stored(place, sources) && !is_stored(manifest, sources)
+                is_shoot && is_stored(place, sources) && !is_stored(manifest, sources)
             };
-            removals.extend(details.changes.iter().map(|change| {
+            removals.extend(object.impacts.iter().map(|change| {
                 if change.new.is_some() {
                     return None;
                 }
@@ -39,25 +40,23 @@ impl Comparison<'_> {
                 _ => Reach::Surroundings,
             };
             if object.item.object.kind == ObjectKind::NamespacedCloudProfile {
-                locate_dropped_overrides(details, manifest, &map);
+                locate_dropped_overrides(object, manifest, &map);
             }
-            locate_details(details, reach, &map);
-            let changes = details.changes.iter_mut().flat_map(|change| &mut change.new);
-            let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
+            locate_details(object, reach, &map);
+            let changes = object.impacts.iter_mut().flat_map(|change| &mut change.new);
+            let risks = object.risks.iter_mut().flat_map(|risk| &mut risk.place);
             for place in changes.chain(risks).filter(|place| is_exported(**place)) {
                 *place = map.locate_dropped_entry(manifest, *place).unwrap_or(name);
             }
         }
-        for question in &mut self.diff.open {
+        for question in &mut self.open {
             locate_question(question, &map);
         }
         locate_nodes(&mut self.nodes, &map, sources);
-        // In a released impact, a removed entry has no location in the new revision.
-        self.derive_impacts();
-        let details = self.details.iter_mut();
-        let changes = details.flat_map(|details| &mut details.changes);
-        for (change, removal) in changes.zip(removals) {
-            change.new = change.new.or(removal);
+        let impacts = self.objects.iter_mut().flat_map(|object| &mut object.impacts);
+        for (impact, removal) in impacts.zip(removals) {
+            impact.marks_removal = removal.is_some();
+            impact.new = impact.new.or(removal);
         }
     }
 }
@@ -77,36 +76,36 @@ fn locate_name(name: Place, map: &SourceMap<'_>) -> Option<Place> {
 }
 
 /// Without its override, an entry is located in the parent, which may not have changed.
-fn locate_dropped_overrides(details: &mut ObjectDetails<'_>, child: Place, map: &SourceMap<'_>) {
-    let changes = details.changes.iter_mut().flat_map(|change| &mut change.new);
-    let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
+fn locate_dropped_overrides(object: &mut ChangedObject<'_>, child: Place, map: &SourceMap<'_>) {
+    let changes = object.impacts.iter_mut().flat_map(|change| &mut change.new);
+    let risks = object.risks.iter_mut().flat_map(|risk| &mut risk.place);
     for place in changes.chain(risks).filter(|place| place.file != child.file) {
         *place = map.locate_dropped_entry(child, *place).unwrap_or(*place);
     }
 }
 
-fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap<'_>) {
-    for change in &mut details.changes {
+fn locate_details(object: &mut ChangedObject<'_>, reach: Reach, map: &SourceMap<'_>) {
+    for change in &mut object.impacts {
         let fields = list_causing_fields(change);
         change.old = change.old.map(|old| map.trace(old).unwrap_or(old));
         change.new = change.new.map(|new| map.locate_edit(new, fields, reach));
     }
-    locate_risks(&mut details.risks, reach, map);
-    for place in details.releases.iter_mut().flat_map(|release| &mut release.place) {
+    locate_risks(&mut object.risks, reach, map);
+    for place in object.releases.iter_mut().flat_map(|release| &mut release.place) {
         *place = map.locate_edit(*place, &[], reach);
     }
-    for UncertainRisks { risks, question } in &mut details.uncertain_risks {
+    for UncertainRisks { risks, question } in &mut object.uncertain_risks {
         locate_risks(risks, reach, map);
         locate_question(question, map);
     }
-    if let Some(hazards) = &mut details.hazards {
+    if let Some(hazards) = &mut object.hazards {
         let harms = hazards.harms.iter_mut().map(|(_, place)| place);
         let undetermined = hazards.undetermined.iter_mut().map(|(_, place)| place);
         for place in harms.chain(undetermined).chain([&mut hazards.purpose_place]) {
             *place = map.locate_edit(*place, &[], Reach::Entry);
         }
     }
-    for field in details.unanalyzed.iter_mut().chain(&mut details.other_edits) {
+    for field in object.unanalyzed.iter_mut().chain(&mut object.other_edits) {
         let mut innermost_first = field.path.list_fields();
         innermost_first.reverse();
         field.place = map.locate_edit(field.place, &innermost_first, Reach::Entry);
@@ -114,7 +113,7 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
 }
 
 /// The fields that stand for a change if several of its entry are edited, most likely first.
-fn list_causing_fields(change: &Change<'_>) -> &'static [&'static str] {
+fn list_causing_fields(change: &Impact<'_>) -> &'static [&'static str] {
     let expiration = |value: &Option<ChangeValue>| value.as_ref()?.expiration();
     match change.kind() {
         _ if expiration(&change.before) != expiration(&change.after) => EXPIRATION_FIELDS,

@@ -3,6 +3,7 @@
 use super::Extension;
 use crate::base::finding::ErrorType;
 use crate::base::model::path::FieldPath;
+use crate::base::model::path::Path;
 use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::base::model::spelling::{list_nearest, near};
 use crate::base::yaml::NodeValue;
@@ -329,14 +330,16 @@ impl Extension {
         let cursor = config.read();
         match cursor.node().zip(self.schema(section)) {
             Some((node, schema)) if self.reads_plain_json(section) => {
-                let mut problems = shape::check_ignoring_case(cursor.tree(), node, schema);
+                let options = shape::ShapeOptions { ignores_case: true, has_preview_fields: false };
+                let mut problems = options.check(cursor.tree(), node, schema, &Path::ROOT);
                 problems.retain(|problem| !HEADER.contains(&problem.field.last_name()));
                 problems
             }
-            Some((node, schema)) if config.collector.preview.worker_capabilities => {
-                shape::check_with_preview(cursor.tree(), node, schema)
+            Some((node, schema)) => {
+                let options =
+                    shape::ShapeOptions::for_preview(config.collector.preview.worker_capabilities);
+                options.check(cursor.tree(), node, schema, &Path::ROOT)
             }
-            Some((node, schema)) => shape::check(cursor.tree(), node, schema),
             None => Vec::new(),
         }
     }
@@ -403,10 +406,10 @@ fn report_problem<'a>(
     let mut help = None;
     let mut release = String::new();
     let reason = match &problem.kind {
-        ShapeKind::UnknownField { name, crowd, .. } => {
+        ShapeKind::UnknownField { name, is_one_of_many, .. } => {
             let mut advice = unknown.and_then(describe_move);
             if let Some(field) = unknown
-                && !crowd
+                && !is_one_of_many
                 && advice.is_none()
             {
                 let nearest = list_nearest(name, field.known_siblings());

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::Extension;
 use super::decoding::ProviderConfigs;
-use crate::base::finding::ErrorType::{NotSupported, TooLong};
+use crate::base::finding::ErrorType::{NotSupported, TooMany};
 use crate::base::model::quantity::Quantity;
 use crate::base::yaml::NodeValue;
 use crate::gardener::shoot::validation::cidr::CidrField;
@@ -187,7 +187,7 @@ pub(super) fn validate_data_volumes(volumes: ShootField<'_>, limit: usize) {
     if volumes.items().len() > limit {
         volumes
             .invalid(TooManyVolumes, format!("must not have more than {limit} entries"))
-            .error_type(TooLong);
+            .error_type(TooMany);
     }
     for volume in volumes.items().filter(|volume| !volume.has("type")) {
         volume.get("type").required("is required by the provider");

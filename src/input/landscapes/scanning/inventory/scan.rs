@@ -135,7 +135,9 @@ impl Scanner<'_> {
                     .cloned(),
             );
             sources.extend(summary.sources.iter().map(|source| (file, source.clone())));
-            inventory.mentioning_files.extend(summary.has_gardener_group.then(|| file.to_owned()));
+            inventory
+                .mentioning_files
+                .extend(summary.may_have_gardener_group.then(|| file.to_owned()));
             inventory
                 .mentioning_values
                 .extend(summary.has_mentioning_values.then(|| file.to_owned()));

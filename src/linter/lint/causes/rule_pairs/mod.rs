@@ -14,8 +14,6 @@ use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling::differs_by_one_typo;
-use crate::base::reported::Reported;
-use crate::base::reported::edit_released;
 use crate::base::source::{FileId, Place};
 use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
 use crate::linter::rules::namespaced::overridden_field;
@@ -31,22 +29,13 @@ type Files<'f, 's> = BTreeMap<FileId, &'f ParsedFile<'s>>;
 
 /// Sets each finding's cause to the closest error of the most certain matching rule. `files` must
 /// include every file that the findings point into.
-pub fn link_causes<'f, 's: 'f>(
+pub(crate) fn link_by_rule_pairs<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
-    edit_released(findings, |findings| link_by_rule_pairs(findings, files, items));
-}
-
-/// Like [`link_causes`], with the summaries.
-pub(crate) fn link_by_rule_pairs<'f, 's: 'f>(
-    findings: &mut [Reported],
-    files: impl Iterator<Item = &'f ParsedFile<'s>>,
-    items: impl Iterator<Item = &'f DecodedObject<'s>>,
-) {
     let items: HashMap<SubjectId, &DecodedObject<'_>> =
-        items.filter_map(|item| Some((SubjectId::new(item.known_subject()?), item))).collect();
+        items.filter_map(|item| Some((item.known_subject()?.id, item))).collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
     let mut objects: BTreeMap<SubjectId, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -77,7 +66,7 @@ pub(crate) fn link_by_rule_pairs<'f, 's: 'f>(
 
 /// Links the errors of Shoots to the invalid override that they point at.
 fn link_to_invalid_overrides(
-    findings: &mut [Reported],
+    findings: &mut [Finding],
     items: &HashMap<SubjectId, &DecodedObject<'_>>,
 ) {
     let mut invalid = InvalidOverrides::default();
@@ -102,7 +91,7 @@ fn link_to_invalid_overrides(
 }
 
 /// Links a value of the wrong type to a syntax error inside it.
-fn link_to_syntax_errors(findings: &mut [Reported]) {
+fn link_to_syntax_errors(findings: &mut [Finding]) {
     let causes: BTreeMap<Place, FindingCause> = findings
         .iter()
         .filter(|finding| finding.rule == syntax_error::RULE.name)
@@ -120,8 +109,8 @@ fn link_to_syntax_errors(findings: &mut [Reported]) {
 
 /// Links inherited errors of a merged profile to the same error in the parent, if that was linted
 /// too.
-fn link_inherited(findings: &mut [Reported]) {
-    let is_error = |finding: &&Reported| finding.severity == Severity::Error;
+fn link_inherited(findings: &mut [Finding]) {
+    let is_error = |finding: &&Finding| finding.severity == Severity::Error;
     if !findings.iter().any(|finding| finding.inherited) {
         return;
     }
@@ -132,7 +121,7 @@ fn link_inherited(findings: &mut [Reported]) {
             parent_errors.entry(key).or_default().push(index);
         }
     }
-    let find_cause = |finding: &Reported| {
+    let find_cause = |finding: &Finding| {
         let same = parent_errors.get(&(finding.rule, finding.place))?;
         let candidates = || same.iter().filter_map(|index| findings.get(*index));
         let mut alike = candidates()
@@ -154,7 +143,7 @@ fn link_inherited(findings: &mut [Reported]) {
 }
 
 /// Refers to `finding` as a cause in the same object.
-fn to_cause(finding: &Reported) -> FindingCause {
+fn to_cause(finding: &Finding) -> FindingCause {
     FindingCause {
         subject: None,
         rule: finding.rule,
@@ -165,7 +154,7 @@ fn to_cause(finding: &Reported) -> FindingCause {
 
 /// An error with the paths of its source locations.
 struct LocatedError<'f> {
-    finding: &'f Reported,
+    finding: &'f Finding,
     /// The document and path of the primary location, then those of the labels.
     locations: Vec<(SourceDocument, FieldPath)>,
 }
@@ -179,7 +168,7 @@ enum SourceDocument {
 }
 
 impl<'f> LocatedError<'f> {
-    fn new(finding: &'f Reported, origin: Option<FileId>, files: &Files<'_, '_>) -> Self {
+    fn new(finding: &'f Finding, origin: Option<FileId>, files: &Files<'_, '_>) -> Self {
         let related = finding.related.iter().map(|label| label.place);
         let path = |place: Place| {
             let file = files.get(&place.file)?;
@@ -300,7 +289,7 @@ impl<'f> ObjectErrors<'f> {
         object_errors
     }
 
-    fn find_cause(&mut self, index: usize) -> Option<&'f Reported> {
+    fn find_cause(&mut self, index: usize) -> Option<&'f Finding> {
         let finding = self.errors.get(index)?.finding;
         if let Some(cause) = self.same_field_cause(index).or_else(|| self.derivation_cause(index)) {
             return Some(cause);
@@ -311,7 +300,7 @@ impl<'f> ObjectErrors<'f> {
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
     /// `Invalid` explains `NotSupported`.
-    fn same_field_cause(&self, index: usize) -> Option<&'f Reported> {
+    fn same_field_cause(&self, index: usize) -> Option<&'f Finding> {
         let located = self.errors.get(index)?;
         let finding = located.finding;
         let field = located.field();
@@ -332,7 +321,7 @@ impl<'f> ObjectErrors<'f> {
 
     /// The API server rejects a field again as the field or label that it derives from it. Finds the
     /// first error at that place.
-    fn derivation_cause(&self, index: usize) -> Option<&'f Reported> {
+    fn derivation_cause(&self, index: usize) -> Option<&'f Finding> {
         let finding = self.errors.get(index)?.finding;
         if !finding.follows && finding.rule != overridden_field::RULE.name {
             return None;
@@ -352,7 +341,7 @@ impl<'f> ObjectErrors<'f> {
         position: usize,
         rule: &'static str,
         relation: CauseRelation,
-    ) -> Option<&'f Reported> {
+    ) -> Option<&'f Finding> {
         let rule_errors = self.by_rule.get(rule)?;
         let all = &self.errors;
         let located = all.get(position)?;

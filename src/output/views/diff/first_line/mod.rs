@@ -54,7 +54,7 @@ impl CheckOutcome<'_> {
             _ if summary.count(Category::Unknown) > 0 => {
                 return (ReportStatus::Unknown, format!("Unknown{}", describe_gap(self)));
             }
-            Verdict::Passed(_) if assessment.comparison.diff.objects.is_empty() => {
+            Verdict::Passed(_) if assessment.comparison.objects.is_empty() => {
                 "No changes".to_owned()
             }
             Verdict::Risky => format!("Risky{order}{}", describe_pass(self, Lead::Risky)),

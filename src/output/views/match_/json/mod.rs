@@ -22,17 +22,17 @@ use crate::gardener::provider::lookup::{InRegions, NoArtifact};
 use crate::ops::match_::MappedResult;
 use crate::ops::table::MachineTypeDetails;
 use crate::output::views::match_::artifacts::{find_fallback, look_up_artifacts};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, regions};
+use crate::output::views::match_::{MatchDisplayOptions, messages, regions};
 
 use bastion::JsonBastion;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
-pub const SCHEMA_VERSION: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 /// The output of `cpcap match --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct MatchReport<'a> {
+pub(crate) struct MatchReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The reference time for classifications, in RFC 3339 format.
@@ -307,22 +307,6 @@ struct Gets<'a> {
     admitted: bool,
 }
 
-/// Builds the JSON output.
-#[must_use]
-pub fn json<'v>(
-    profiles: &'v [MatchView<'_, '_, '_>],
-    now: Time,
-    options: MatchDisplayOptions,
-) -> MatchReport<'v> {
-    let views: Vec<_> = profiles.iter().map(|view| MappedResult::new(view, None)).collect();
-    MatchReport {
-        schema_version: SCHEMA_VERSION,
-        now: now.to_string(),
-        fits: views.iter().any(MappedResult::any_compatible),
-        profiles: views.iter().map(|view| convert_profile(view, options)).collect(),
-    }
-}
-
 /// Passes the view of each profile in turn.
 pub(crate) type ProfileViews<'p> = &'p dyn Fn(&mut dyn FnMut(&MappedResult<'_>));
 
@@ -576,7 +560,7 @@ fn convert_default<'v>(
     default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> JsonDefault<'v> {
     let mut gets = None;
-    if let Ok(DefaultImageVersion::Chosen { version, only_deprecated, .. }) = default {
+    if let Ok(DefaultImageVersion::Chosen { version, only_deprecated }) = default {
         let state = version.version.expirable.classification_at(view.answers.now);
         gets = Some(Gets {
             image: *version.image.name,

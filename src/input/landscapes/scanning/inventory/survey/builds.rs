@@ -36,7 +36,7 @@ impl Survey<'_> {
             if is_manifest_name(path) {
                 self.inventory.mentioning_files.contains(path)
             } else {
-                Mentions::read_groups(&tree.read_lossy(path)).has_gardener_group
+                Mentions::read_groups(&tree.read_lossy(path)).may_have_gardener_group
             }
         });
         if !is_changed && !has_group {

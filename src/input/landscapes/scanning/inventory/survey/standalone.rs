@@ -168,7 +168,7 @@ impl Survey<'_> {
             defaults.has_applications() || defaults.withholds_applications(mentions);
         let may_be_enabled =
             is_changed || mentions.gardener.have_more_kinds(defaults.mentions.gardener);
-        let may_be_producer = mentions.has_gardener_group && !is_producer;
+        let may_be_producer = mentions.may_have_gardener_group && !is_producer;
         if is_application_chart || may_be_producer && (may_be_enabled || self.other.is_some()) {
             let all = candidates.all.get_or_init(|| self.read_values(self.files.iter().copied()));
             files.extend(all.iter().filter(|values| {

@@ -1,21 +1,8 @@
-//! Everything that `rule!` declares about a rule. The released [`Rule`] cannot gain a field.
+//! What `rule!` declares about the meaning of a finding.
 
 use super::{Rule, RuleRole};
 use crate::base::coverage::CoverageGap;
 use crate::base::diagnostic::DiagnosticKind;
-use crate::gardener::hardware::Size;
-
-/// The fields are described at `rule!`.
-#[derive(Debug)]
-pub(crate) struct RuleSpec {
-    pub released: &'static Rule,
-    pub verdict: DiagnosticKind,
-    pub invalidates: Invalidation,
-    pub implication: RuleImplication,
-    pub(super) role: Option<RuleRole>,
-    pub evidence: Evidence,
-    pub sizes: &'static [Size],
-}
 
 /// What a finding means for the acceptance of its object in `lint`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +34,7 @@ pub(crate) enum Evidence {
     KubernetesVersions,
 }
 
-impl RuleSpec {
+impl Rule {
     /// Whether every finding reports something that was not checked.
     pub(crate) fn is_gap(&self) -> bool {
         matches!(self.verdict, DiagnosticKind::Gap(_))
