@@ -256,7 +256,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Records that a source which the result depends on was not rendered. That fails the command,
-    /// unless it is a git hook: those get files that nobody chose, on machines without renderers.
+    /// except in a git hook, which gets every staged file and may run without renderers.
     pub(crate) fn report_unrendered(&self, message: &str, io: &mut Io<'_>) {
         if self.options.skip_unrelated {
             return self.warn_once(message, io);

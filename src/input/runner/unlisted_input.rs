@@ -1,4 +1,4 @@
-//! Gives the manifests that no landscape lists their context.
+//! Builds the input for the manifests that no landscape lists.
 
 use std::collections::HashSet;
 

@@ -150,7 +150,7 @@ fn lint_and_report(
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
-/// Whether the run says nothing about any object. A git hook may, because nobody chose its files.
+/// Whether the run fails for validating no object. A git hook is exempt, because it gets every staged file.
 fn has_validated_nothing(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
