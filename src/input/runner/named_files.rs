@@ -30,10 +30,6 @@ pub(super) fn add_own_landscapes<'a>(
         primary: &plain.primary,
         context: &plain.context,
         role,
-        // `--old` can have a base as it is written, which the rendered objects would not match.
-        validates_overlays: request.rules.is_some()
-            && request.validates_files
-            && plain.old.is_empty(),
         is_compared: !plain.old.is_empty(),
         resolves_shoots: is_about_shoots,
         needs_users: role == PathRole::NewRevision || request.needs_shoots && !is_about_shoots,
@@ -56,11 +52,16 @@ pub(super) fn add_own_landscapes<'a>(
             "the files were read without their landscapes, because {obstacle} applies to only one; {}",
             suggest_landscapes(&names)
         );
-        // A complete manifest has a result of its own, but a patch has none.
-        if find_patch(&plain.primary, &plain.sources, &|_| true).is_some() {
-            plain.reader.report_unrendered(&message, io);
-        } else {
+        // A complete manifest can be validated or compared as it is written. A patch cannot, and
+        // neither can a Shoot whose profile needs its patches.
+        let is_about_text = request.validates_files || role.is_revision();
+        if is_about_text
+            && plain.context.iter().all(|input| !selection.replaced.contains(&input.file))
+            && find_patch(&plain.primary, &plain.sources, &|_| true).is_none()
+        {
             io.complain(&format!("note: {message}"));
+        } else {
+            plain.reader.report_unrendered(&message, io);
         }
         plain.has_render_messages = true;
         return Ok(None);
@@ -111,7 +112,7 @@ fn find_obstacle(
     role: PathRole,
     request: &InputRequest<'_>,
 ) -> Option<&'static str> {
-    if matches!(role, PathRole::OldRevision | PathRole::NewRevision) || !request.old.is_empty() {
+    if role.is_revision() || !request.old.is_empty() {
         Some("a comparison")
     } else if request.needs_one_landscape {
         Some("this output")

@@ -137,12 +137,12 @@ fn an_overlay_without_settings_is_rendered() {
 fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
     let dir = open("overlays");
     dir.write("export.txt", std::fs::read(dir.path().join("base/profile.yaml")).unwrap());
-    // A named file that the landscapes share is read as it is. A draft does not say which overlay applies.
+    // A shared file can be validated as it is written, but no other answer omits its patches.
     for (command, expected) in [
         ("maintain drafts/api.yaml --with .", 2),
-        ("resolve shoots/web.yaml --with . -f json", 0),
-        ("maintain drafts/api.yaml --with base/profile.yaml", 0),
-        ("table base/profile.yaml", 0),
+        ("resolve shoots/web.yaml --with . -f json", 2),
+        ("table base/profile.yaml -f json", 2),
+        ("lint shoots/web.yaml --old shoots/web.yaml --with base/profile.yaml", 2),
         ("lint base/profile.yaml --stored export.txt", 0),
         ("lint shoots/web.yaml --old shoots/web.yaml", 0),
     ] {
@@ -151,6 +151,20 @@ fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
         assert!(messages.contains("--landscape (dev, live)"), "{command}: {messages}");
         let (code, _, messages) = run(&dir, &format!("{command} --landscape live {NOW}"));
         assert!(code == 0 && !messages.contains("--landscape"), "{command}: {messages}");
+    }
+}
+
+#[test]
+#[ignore = "needs kustomize"]
+fn a_named_base_is_built_with_each_of_its_overlays() {
+    let dir = open("overlays");
+    for command in ["table base/profile.yaml", "maintain drafts/api.yaml --with base/profile.yaml"] {
+        let (code, output, messages) = run(&dir, &format!("{command} {NOW}"));
+        assert_eq!(code, 0, "{command}: {messages}");
+        for landscape in ["dev", "live"] {
+            let profile = format!("({landscape}#CloudProfile/example)");
+            assert!(output.contains(&profile), "{command}: {output}");
+        }
     }
 }
 

@@ -46,7 +46,7 @@ pub(crate) enum PathRole {
 }
 
 impl PathRole {
-    fn is_revision(self) -> bool {
+    pub(crate) fn is_revision(self) -> bool {
         matches!(self, Self::OldRevision | Self::NewRevision)
     }
 }
@@ -58,8 +58,6 @@ pub(crate) struct NamedFiles<'a> {
     pub primary: &'a [InputFile],
     pub context: &'a [InputFile],
     pub role: PathRole,
-    /// Whether a primary base counts as it is deployed, with the changes of its overlays.
-    pub validates_overlays: bool,
     /// Whether the primary files are compared with others, which a renderer has not changed either.
     pub is_compared: bool,
     /// Whether the result for a Shoot depends on its profile.
@@ -68,6 +66,12 @@ pub(crate) struct NamedFiles<'a> {
     pub needs_users: bool,
     /// Whether the command has no result unless the files are rendered.
     pub must_render: bool,
+}
+
+impl NamedFiles<'_> {
+    fn is_primary(&self, file: FileId) -> bool {
+        self.primary.iter().any(|input| input.file == file)
+    }
 }
 
 #[derive(Default)]
@@ -131,9 +135,12 @@ pub(crate) fn load_named_files(
     needs.settle_with_search(files, &|path| {
         outlines().any(|outline| outline.input_paths.contains(path))
     });
-    if files.validates_overlays {
+    // `--old` can have a base as it is written, which the rendered objects would not match.
+    if !files.is_compared {
         let mut bases = needs.possible_bases.clone();
-        bases.retain(|file| files.primary.iter().any(|input| input.file == *file));
+        bases.retain(|file| {
+            files.is_primary(*file) || files.sources.get(*file).search_root().is_none()
+        });
         for file in outlines().flat_map(|outline| loader.list_changed_bases(&bases, outline)) {
             needs.by_file.insert(file, Need::Overlay);
         }
@@ -163,7 +170,7 @@ pub(crate) fn load_named_files(
         selection.replaced.extend(part.replaced);
     }
     needs.possible_bases.retain(|file| !selection.replaced.contains(file));
-    loader.note_written_bases(&needs.possible_bases, &landscapes);
+    loader.report_written_bases(&needs.possible_bases, &landscapes);
     let NamedLoader { warnings, unrendered, note, .. } = loader;
     selection.has_messages = !warnings.is_empty() || !unrendered.is_empty() || note.is_some();
     for message in &unrendered {
@@ -229,8 +236,9 @@ impl NamedLoader<'_> {
         bases
     }
 
-    /// Names a base that the answer reads without the changes of its overlays.
-    fn note_written_bases(&mut self, bases: &[FileId], landscapes: &[Outline<'_>]) {
+    /// Names a base that the answer reads without the changes of its overlays. That fails the command
+    /// if the base is the profile of another file.
+    fn report_written_bases(&mut self, bases: &[FileId], landscapes: &[Outline<'_>]) {
         if !self.warnings.is_empty() || !self.unrendered.is_empty() {
             return;
         }
@@ -244,10 +252,15 @@ impl NamedLoader<'_> {
                 users.push(landscape.config.name.as_str());
             }
         }
-        self.note = first.map(|base| {
-            let name = self.files.sources.get(base).name();
-            format!("{name} was not rendered with its overlays; {}", suggest_landscapes(&users))
-        });
+        let Some(base) = first else { return };
+        let name = self.files.sources.get(base).name();
+        let message =
+            format!("{name} was not rendered with its overlays; {}", suggest_landscapes(&users));
+        if bases.iter().all(|base| self.files.is_primary(*base)) {
+            self.note = Some(message);
+        } else {
+            self.unrendered.insert(message);
+        }
     }
 
     fn read_kustomizations(&self, outline: &LandscapePart) -> impl Iterator<Item = String> {
