@@ -23,9 +23,9 @@ pub(crate) enum CapabilityEdit {
 }
 
 /// Returns the edits that a change of `machineCapabilities` stands for.
-pub(crate) fn list_capability_edits(change: &Impact<'_>) -> Vec<CapabilityEdit> {
+pub(crate) fn list_capability_edits(impact: &Impact<'_>) -> Vec<CapabilityEdit> {
     let (Some(ChangeValue::Capabilities(old)), Some(ChangeValue::Capabilities(new))) =
-        (&change.before, &change.after)
+        (&impact.before, &impact.after)
     else {
         return Vec::new();
     };

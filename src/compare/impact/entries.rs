@@ -26,7 +26,7 @@ pub(super) fn compare_entries<'a>(
     edits: &ProfileEdits<'_>,
     vocabulary: &[ImpactCause],
     now: Time,
-    changes: &mut Vec<Impact<'a>>,
+    impacts: &mut Vec<Impact<'a>>,
 ) {
     let regions = new.spec().regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions.filter(|name| old.offer.region(name).is_some()).collect();
@@ -34,39 +34,39 @@ pub(super) fn compare_entries<'a>(
     let after = index_entries(new.spec(), edits, &in_both);
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
-            let mut change = build_entry_change(ImpactDetail::Removed, *key);
-            change.old = old.place(*span);
-            changes.push(change);
+            let mut impact = build_entry_change(ImpactDetail::Removed, *key);
+            impact.old = old.place(*span);
+            impacts.push(impact);
         }
     }
     for (key, (span, version)) in &after {
         let Some((span_before, before)) = before.get(key) else {
-            let mut change = build_entry_change(ImpactDetail::Added, *key);
-            change.new = new.place(*span);
-            change.after = version.map(|version| describe_lifecycle(version, now));
-            changes.push(change);
+            let mut impact = build_entry_change(ImpactDetail::Added, *key);
+            impact.new = new.place(*span);
+            impact.after = version.map(|version| describe_lifecycle(version, now));
+            impacts.push(impact);
             continue;
         };
         if let (Some(before), Some(after)) = (before, version) {
             let was = describe_lifecycle(before, now);
             let is = describe_lifecycle(after, now);
             if was != is && !hides_dates(before, after) {
-                let mut change = build_entry_change(ImpactDetail::Classification, *key);
-                change.causes = vec![ImpactCause::ChangedDates];
-                change.past_expiration = after
+                let mut impact = build_entry_change(ImpactDetail::Classification, *key);
+                impact.causes = vec![ImpactCause::ChangedDates];
+                impact.past_expiration = after
                     .transitions()
                     .into_iter()
                     .find(|(date, stage)| *stage == Classification::Expired && *date < now)
                     .map(|(date, _)| date);
-                change.before = Some(was);
-                change.after = Some(is);
-                change.old = old.place(locate_dates(*span_before, before));
-                change.new = new.place(locate_dates(*span, after));
-                changes.push(change);
+                impact.before = Some(was);
+                impact.after = Some(is);
+                impact.old = old.place(locate_dates(*span_before, before));
+                impact.new = new.place(locate_dates(*span, after));
+                impacts.push(impact);
             }
         }
     }
-    compare_capabilities(old, new, vocabulary, changes);
+    compare_capabilities(old, new, vocabulary, impacts);
 }
 
 fn build_entry_change<'a>(
@@ -171,7 +171,7 @@ fn compare_capabilities<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    changes: &mut Vec<Impact<'a>>,
+    impacts: &mut Vec<Impact<'a>>,
 ) {
     let before = &old.spec().machine_capabilities;
     let after = &new.spec().machine_capabilities;
@@ -181,7 +181,7 @@ fn compare_capabilities<'a>(
     if causes.is_empty() {
         return;
     }
-    let mut change = build_capabilities_change(old, new, &causes);
+    let mut impact = build_capabilities_change(old, new, &causes);
     if causes.contains(&ImpactCause::AddedValue) {
         // A flavor or machine type that omits a capability supports its new values implicitly.
         let gains_value = |definition: &&CapabilityDefinition<'a>| {
@@ -202,7 +202,7 @@ fn compare_capabilities<'a>(
         };
         let types =
             new.spec().machine_types.iter().filter(|machine| omits_gained(&machine.capabilities));
-        change.machine_types = types.map(|machine| *machine.name).collect();
+        impact.machine_types = types.map(|machine| *machine.name).collect();
         for image in new.spec().machine_images.iter() {
             for version in image.versions.iter() {
                 if version
@@ -210,12 +210,12 @@ fn compare_capabilities<'a>(
                     .iter()
                     .any(|flavor| omits_gained(&flavor.capabilities))
                 {
-                    change.images.push((*image.name, *version.version()));
+                    impact.images.push((*image.name, *version.version()));
                 }
             }
         }
     }
-    changes.push(change);
+    impacts.push(impact);
 }
 
 /// Reports reordered capability definitions, with the affected machine types and images.
@@ -223,23 +223,23 @@ pub(super) fn report_reordering<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     causes: &[ImpactCause],
-    changes: &mut Vec<Impact<'a>>,
+    impacts: &mut Vec<Impact<'a>>,
 ) {
     if !causes.contains(&ImpactCause::ReorderedVocabulary) {
         return;
     }
-    let mut change = build_capabilities_change(old, new, &[ImpactCause::ReorderedVocabulary]);
+    let mut impact = build_capabilities_change(old, new, &[ImpactCause::ReorderedVocabulary]);
     let mut machine_types = BTreeSet::new();
     let mut images = BTreeSet::new();
     for other in
-        changes.iter().filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
+        impacts.iter().filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
     {
         machine_types.extend(other.machine_types.iter().copied());
         images.extend(other.images.iter().copied());
     }
-    change.machine_types.extend(machine_types);
-    change.images.extend(images);
-    changes.push(change);
+    impact.machine_types.extend(machine_types);
+    impact.images.extend(images);
+    impacts.push(impact);
 }
 
 fn build_capabilities_change<'a>(

@@ -24,31 +24,31 @@ struct ImpactMergeKey<'a> {
     artifacts: Vec<ArtifactReplacement<'a>>,
 }
 
-fn merge_key<'a>(change: &Impact<'a>) -> ImpactMergeKey<'a> {
-    let is_merged = is_per_pool(change);
-    let mut artifacts = change.moves().to_vec();
+fn merge_key<'a>(impact: &Impact<'a>) -> ImpactMergeKey<'a> {
+    let is_merged = is_per_pool(impact);
+    let mut artifacts = impact.moves().to_vec();
     artifacts.sort_unstable();
     ImpactMergeKey {
-        kind: change.kind(),
-        causes: change.causes.clone(),
-        entry: change.entry.clone(),
-        outcome: (change.before.clone(), change.after.clone()),
-        missing_upgrade_path: change.missing_upgrade_path().cloned(),
-        rejection: (change.rejection_scope(), change.missing().map(|missing| missing.why.code())),
-        machine_types: if is_merged { Vec::new() } else { change.machine_types.clone() },
+        kind: impact.kind(),
+        causes: impact.causes.clone(),
+        entry: impact.entry.clone(),
+        outcome: (impact.before.clone(), impact.after.clone()),
+        missing_upgrade_path: impact.missing_upgrade_path().cloned(),
+        rejection: (impact.rejection_scope(), impact.missing().map(|missing| missing.why.code())),
+        machine_types: if is_merged { Vec::new() } else { impact.machine_types.clone() },
         // A removed entry is one impact for all images, whereas incompatibility is per version.
-        images: if is_merged && change.entry.is_some() {
+        images: if is_merged && impact.entry.is_some() {
             Vec::new()
         } else {
-            change.images.clone()
+            impact.images.clone()
         },
         artifacts,
     }
 }
 
 /// Whether the impact is computed per worker pool and merged afterwards.
-fn is_per_pool(change: &Impact<'_>) -> bool {
-    matches!(change.kind(), ImpactKind::Impossible | ImpactKind::Maintenance)
+fn is_per_pool(impact: &Impact<'_>) -> bool {
+    matches!(impact.kind(), ImpactKind::Impossible | ImpactKind::Maintenance)
 }
 
 /// The causes, rejection and machine types by which incompatible image versions are grouped.
@@ -98,35 +98,35 @@ impl<'a> ChangeMerger<'a> {
         }
     }
 
-    pub(super) fn add(&mut self, change: Impact<'a>) {
-        self.add_if(change, |_| true);
+    pub(super) fn add(&mut self, impact: Impact<'a>) {
+        self.add_if(impact, |_| true);
     }
 
     /// Merges an impact into one with the same key, or adds it if `may_add` allows. Otherwise returns
     /// it.
     fn add_if(
         &mut self,
-        change: Impact<'a>,
+        impact: Impact<'a>,
         may_add: impl Fn(&Impact<'a>) -> bool,
     ) -> Option<Impact<'a>> {
-        let key = merge_key(&change);
+        let key = merge_key(&impact);
         match self.by_key.get(&key).and_then(|index| self.changes.get_mut(*index)) {
             Some(known) => {
                 if is_per_pool(known) {
-                    known.machine_types.extend(&change.machine_types);
-                    known.images.extend(&change.images);
-                    known.volume_types.extend(&change.volume_types);
-                    known.regions.extend(&change.regions);
+                    known.machine_types.extend(&impact.machine_types);
+                    known.images.extend(&impact.images);
+                    known.volume_types.extend(&impact.volume_types);
+                    known.regions.extend(&impact.regions);
                 }
-                known.pools.extend(&change.pools);
+                known.pools.extend(&impact.pools);
                 None
             }
-            None if may_add(&change) => {
+            None if may_add(&impact) => {
                 self.by_key.insert(key, self.changes.len());
-                self.changes.push(change);
+                self.changes.push(impact);
                 None
             }
-            None => Some(change),
+            None => Some(impact),
         }
     }
 
@@ -170,72 +170,72 @@ impl<'a> ChangeMerger<'a> {
 }
 
 /// Sorts and deduplicates the names in an impact.
-fn deduplicate_names(change: &mut Impact<'_>) {
-    sort_names(change);
-    change.machine_types.dedup();
-    change.volume_types.sort_unstable();
-    change.volume_types.dedup();
-    change.regions.stable_sort_by(|a, b| compare_naturally(a, b));
-    change.regions.dedup();
-    change.images.dedup();
+fn deduplicate_names(impact: &mut Impact<'_>) {
+    sort_names(impact);
+    impact.machine_types.dedup();
+    impact.volume_types.sort_unstable();
+    impact.volume_types.dedup();
+    impact.regions.stable_sort_by(|a, b| compare_naturally(a, b));
+    impact.regions.dedup();
+    impact.images.dedup();
 }
 
-fn sort_names(change: &mut Impact<'_>) {
-    change.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
+fn sort_names(impact: &mut Impact<'_>) {
+    impact.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
     // Provider image changes refer to `images` by index.
-    if change.moves().is_empty() {
-        change.images.stable_sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
+    if impact.moves().is_empty() {
+        impact.images.stable_sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
     }
 }
 
 /// Lists the regions of affected worker pools first.
-fn list_used_regions_first(change: &mut Impact<'_>) {
-    let used: BTreeSet<&str> = change.pools.iter().map(|pool| pool.region).collect();
-    if change.regions.len() > 1 && !used.is_empty() {
-        change.regions.stable_sort_by_key(|region| !used.contains(region));
-        if let Some(moves) = change.artifact_replacements_mut() {
+fn list_used_regions_first(impact: &mut Impact<'_>) {
+    let used: BTreeSet<&str> = impact.pools.iter().map(|pool| pool.region).collect();
+    if impact.regions.len() > 1 && !used.is_empty() {
+        impact.regions.stable_sort_by_key(|region| !used.contains(region));
+        if let Some(moves) = impact.artifact_replacements_mut() {
             moves.stable_sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
         }
     }
 }
 
 /// Merges the removal of an entry into the impact for the worker pools that it invalidates.
-pub(super) fn merge_removals(changes: &mut Vec<Impact<'_>>) {
+pub(super) fn merge_removals(impacts: &mut Vec<Impact<'_>>) {
     let mut removed: HashMap<ImpactEntry<'_>, usize> = HashMap::new();
-    for (index, change) in changes.iter().enumerate() {
-        if let (true, Some(entry)) = (change.is_removed(), &change.entry) {
+    for (index, impact) in impacts.iter().enumerate() {
+        if let (true, Some(entry)) = (impact.is_removed(), &impact.entry) {
             removed.entry(entry.clone()).or_insert(index);
         }
     }
     let mut reported = HashSet::new();
-    for index in 0..changes.len() {
-        let change = &changes[index];
-        let known = change.entry.as_ref().and_then(|entry| removed.get(entry));
-        if let (ImpactKind::Removed, Some(known)) = (change.kind(), known.copied()) {
-            let pools = std::mem::take(&mut changes[index].pools);
-            changes[known].pools.extend(pools);
+    for index in 0..impacts.len() {
+        let impact = &impacts[index];
+        let known = impact.entry.as_ref().and_then(|entry| removed.get(entry));
+        if let (ImpactKind::Removed, Some(known)) = (impact.kind(), known.copied()) {
+            let pools = std::mem::take(&mut impacts[index].pools);
+            impacts[known].pools.extend(pools);
             reported.insert(index);
         }
     }
     let mut index = 0..;
-    changes.retain(|_| index.next().is_none_or(|index| !reported.contains(&index)));
-    drop_covered_changes(changes);
+    impacts.retain(|_| index.next().is_none_or(|index| !reported.contains(&index)));
+    drop_covered_changes(impacts);
 }
 
 /// Drops property changes that an impact on invalidated worker pools already covers.
-fn drop_covered_changes(changes: &mut Vec<Impact<'_>>) {
+fn drop_covered_changes(impacts: &mut Vec<Impact<'_>>) {
     let mut reported: BTreeMap<(ImpactEntry<'_>, ImpactCause), TypeNames<'_>> = BTreeMap::new();
-    for change in changes.iter().filter(|change| change.kind() == ImpactKind::Impossible) {
-        if let (Some(entry), Some(cause)) = (&change.entry, change.causes.first()) {
+    for impact in impacts.iter().filter(|impact| impact.kind() == ImpactKind::Impossible) {
+        if let (Some(entry), Some(cause)) = (&impact.entry, impact.causes.first()) {
             let (machine_types, volume_types) =
                 reported.entry((entry.clone(), *cause)).or_default();
-            machine_types.extend(&change.machine_types);
-            volume_types.extend(&change.volume_types);
+            machine_types.extend(&impact.machine_types);
+            volume_types.extend(&impact.volume_types);
         }
     }
-    changes.retain(|change| {
+    impacts.retain(|impact| {
         let (ImpactKind::Changed, Some(entry), Some(cause)) =
-            (change.kind(), &change.entry, change.causes.first())
+            (impact.kind(), &impact.entry, impact.causes.first())
         else {
             return true;
         };
@@ -245,27 +245,27 @@ fn drop_covered_changes(changes: &mut Vec<Impact<'_>>) {
         let covered = |names: &[&str], reported: &BTreeSet<&str>| {
             names.iter().all(|name| reported.contains(name))
         };
-        !(covered(&change.machine_types, machine_types)
-            && covered(&change.volume_types, volume_types))
+        !(covered(&impact.machine_types, machine_types)
+            && covered(&impact.volume_types, volume_types))
     });
 }
 
 /// Sorts impacts by severity and entry, and their lists by name.
-pub(super) fn sort_changes(changes: &mut [Impact<'_>]) {
+pub(super) fn sort_changes(impacts: &mut [Impact<'_>]) {
     let by_entry = |a: &Impact<'_>, b: &Impact<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => {
             a.list.cmp(&b.list).then_with(|| natural_all([a.of, &a.name], [b.of, &b.name]))
         }
         (a, b) => a.is_some().cmp(&b.is_some()),
     };
-    changes.stable_sort_by(|a, b| {
+    impacts.stable_sort_by(|a, b| {
         (a.kind(), &a.causes).cmp(&(b.kind(), &b.causes)).then_with(|| by_entry(a, b))
     });
-    for change in changes {
-        sort_names(change);
-        list_used_regions_first(change);
-        change.pools.stable_sort_by(AffectedPool::compare_by_name);
+    for impact in impacts {
+        sort_names(impact);
+        list_used_regions_first(impact);
+        impact.pools.stable_sort_by(AffectedPool::compare_by_name);
         // A pool can be affected through both its machine type and its volume type.
-        change.pools.dedup();
+        impact.pools.dedup();
     }
 }

@@ -48,12 +48,12 @@ struct PoolIndex<'a> {
 }
 
 impl<'a> PoolIndex<'a> {
-    fn new(changes: &[Impact<'a>]) -> Self {
+    fn new(impacts: &[Impact<'a>]) -> Self {
         let mut index =
             Self { images: HashSet::new(), pairs: BTreeMap::new(), entries: BTreeMap::new() };
-        for change in changes {
-            index.images.extend(&change.images);
-            if let Some(entry) = &change.entry {
+        for impact in impacts {
+            index.images.extend(&impact.images);
+            if let Some(entry) = &impact.entry {
                 index.entries.insert(entry.clone(), Vec::new());
             }
         }
@@ -133,13 +133,13 @@ impl<'a> PoolIndex<'a> {
     /// A pool keeps its flavor if its region lacks the one that was, or now is, preferred.
     fn find_with_changed_flavor(
         &self,
-        change: &Impact<'a>,
+        impact: &Impact<'a>,
         comparison: ProfileComparison<'_, 'a>,
     ) -> Vec<AffectedPool<'a>> {
         let profiles = Revisions::new(comparison.old, comparison.new);
         let mut affected = Vec::new();
-        for version in &change.images {
-            for machine_type in &change.machine_types {
+        for version in &impact.images {
+            for machine_type in &impact.machine_types {
                 let mut by_region = HashMap::new();
                 for pool in self.find_running(std::slice::from_ref(machine_type), *version) {
                     let region = pool.user.region;
@@ -160,36 +160,36 @@ impl<'a> PoolIndex<'a> {
     /// The worker pools that a change affects.
     fn find_affected(
         &self,
-        change: &Impact<'a>,
+        impact: &Impact<'a>,
         comparison: ProfileComparison<'_, 'a>,
     ) -> Vec<AffectedPool<'a>> {
         use ImpactEntryKind as Kind;
 
-        match (change.kind(), change.list()) {
+        match (impact.kind(), impact.list()) {
             (ImpactKind::Artifact | ImpactKind::NoArtifact, _) => {
-                self.find_with_changed_artifact(change)
+                self.find_with_changed_artifact(impact)
             }
-            (ImpactKind::Flavor, _) => self.find_with_changed_flavor(change, comparison),
+            (ImpactKind::Flavor, _) => self.find_with_changed_flavor(impact, comparison),
             (ImpactKind::Incompatible | ImpactKind::Compatible, _)
             | (ImpactKind::Stuck, Some(Kind::ImageVersion)) => {
                 // An upgrade path may be missing only for some Kubernetes versions, or for in-place
                 // updates.
                 let is_affected = |pool: &&RunningPool<'a>| {
-                    change.missing_upgrade_path().is_none_or(|dead_end| {
+                    impact.missing_upgrade_path().is_none_or(|dead_end| {
                         (pool.in_place || !dead_end.in_place)
                             && (dead_end.kubernetes.is_empty()
                                 || dead_end.kubernetes.contains(&pool.kubernetes))
                     })
                 };
-                let pools = change
+                let pools = impact
                     .images
                     .iter()
-                    .flat_map(|image| self.find_running(&change.machine_types, *image));
+                    .flat_map(|image| self.find_running(&impact.machine_types, *image));
                 pools.filter(is_affected).map(|pool| pool.user).collect()
             }
             (ImpactKind::Removed | ImpactKind::Classification | ImpactKind::Stuck, _)
             | (ImpactKind::Changed, Some(Kind::MachineType | Kind::VolumeType | Kind::Setting)) => {
-                let users = change.entry.as_ref().and_then(|entry| self.entries.get(entry));
+                let users = impact.entry.as_ref().and_then(|entry| self.entries.get(entry));
                 users.cloned().unwrap_or_default()
             }
             _ => Vec::new(),
@@ -197,16 +197,16 @@ impl<'a> PoolIndex<'a> {
     }
 
     /// The worker pools in the regions where the provider image changes.
-    fn find_with_changed_artifact(&self, change: &Impact<'a>) -> Vec<AffectedPool<'a>> {
+    fn find_with_changed_artifact(&self, impact: &Impact<'a>) -> Vec<AffectedPool<'a>> {
         let mut users = Vec::new();
-        for moves in change.moves().chunk_by(|a, b| a.image == b.image) {
-            let Some(&image) = change.images.get(moves[0].image) else {
+        for moves in impact.moves().chunk_by(|a, b| a.image == b.image) {
+            let Some(&image) = impact.images.get(moves[0].image) else {
                 continue;
             };
             let regions: BTreeSet<&str> = moves.iter().map(|moved| moved.region).collect();
             let is_affected =
                 |user: &AffectedPool<'a>| regions.contains(user.region) || regions.contains("");
-            let pools = self.find_running(&change.machine_types, image);
+            let pools = self.find_running(&impact.machine_types, image);
             users.extend(pools.map(|pool| pool.user).filter(is_affected));
         }
         users
@@ -218,14 +218,14 @@ pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
     provider: Option<&ProviderResults>,
-    changes: &mut Vec<Impact<'a>>,
+    impacts: &mut Vec<Impact<'a>>,
 ) -> ObjectImpact<'a> {
     if users.is_empty() {
-        add_forced_targets(comparison, changes);
+        add_forced_targets(comparison, impacts);
         return ObjectImpact::default();
     }
     let forecasts = ProfileForecasts::new(comparison, users.len(), provider);
-    let mut index = PoolIndex::new(changes);
+    let mut index = PoolIndex::new(impacts);
     let mut regressions = Vec::new();
     let mut updates = Vec::new();
     let mut scheduled = Vec::new();
@@ -252,19 +252,19 @@ pub(super) fn compare_pools<'a>(
             let outcome = forecasts.compare(user, &stored);
             regressions.extend(outcome.regressions);
             scheduled.extend(outcome.updates);
-            let locate = |change| PoolUpdate::new(change, &cluster, whole);
+            let locate = |impact| PoolUpdate::new(impact, &cluster, whole);
             updates.extend(outcome.next_window.into_iter().map(locate));
         }
     }
-    for change in changes.iter_mut() {
-        change.pools = index.find_affected(change, comparison);
+    for impact in impacts.iter_mut() {
+        impact.pools = index.find_affected(impact, comparison);
     }
-    add_later_dead_ends(&regressions, changes);
+    add_later_dead_ends(&regressions, impacts);
     let mut merger = ChangeMerger::default();
-    add_invalid_pools(comparison, &regressions, changes, &mut merger);
+    add_invalid_pools(comparison, &regressions, impacts, &mut merger);
     updates.extend(regressions.iter().filter_map(PoolUpdate::from_later_window));
     add_update_changes(comparison, &updates, &mut merger);
-    changes.extend(merger.finish());
+    impacts.extend(merger.finish());
     let risks = collect_risks(&regressions, Revisions::new(comparison.old, comparison.new));
     drop_stated_by_risks(&mut releases, &risks);
     releases
@@ -322,7 +322,7 @@ fn apply_defaults<'a>(
 }
 
 /// Adds the pools that maintenance first updates to a version without an upgrade path.
-fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Impact<'a>]) {
+fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], impacts: &mut [Impact<'a>]) {
     let arrivals = regressions.iter().filter_map(|located| match located.regression.harm {
         Harm::NoUpgradePath(update, _)
             if update.component.find_version(&located.cluster) != Some(update.from) =>
@@ -332,20 +332,20 @@ fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Im
         _ => None,
     });
     let arrivals: HashMap<_, _> = group_by_key(arrivals).into_iter().collect();
-    for change in changes.iter_mut().filter(|change| change.after.is_some()) {
-        let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
+    for impact in impacts.iter_mut().filter(|impact| impact.after.is_some()) {
+        let (Some(dead_end), Some(entry)) = (impact.missing_upgrade_path(), &impact.entry) else {
             continue;
         };
         let is_affected = |located: &&&PoolRegression<'a>| match located.pool() {
             Some(pool) if entry.list == ImpactEntryKind::ImageVersion => {
-                change.machine_types.contains(&pool.machine_type)
+                impact.machine_types.contains(&pool.machine_type)
                     && (pool.in_place || !dead_end.in_place)
             }
             _ => true,
         };
         let affected_pools = arrivals.get(entry).into_iter().flatten().filter(is_affected);
         let pools: Vec<_> = affected_pools.map(|located| located.affected).collect();
-        change.pools.extend(pools);
+        impact.pools.extend(pools);
     }
 }
 

@@ -121,7 +121,7 @@ pub(super) fn compare_properties<'a>(
 
 /// Compares the profile-wide settings that admission checks on Shoot updates
 /// (`docs/gardener/shoot.md#admission-of-updates`).
-fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mut Vec<Impact<'a>>) {
+fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, impacts: &mut Vec<Impact<'a>>) {
     let provider_types = revisions.map(|revision| {
         let name = revision.spec().provider_type;
         let value = (!name.is_empty()).then(|| ChangeValue::Text((*name).to_owned()));
@@ -145,13 +145,13 @@ fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mu
         let (before, old) = settings.old;
         let (after, new) = settings.new;
         if before != after {
-            let mut change = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
-            change.entry = Some(ImpactEntry::new(kind, name));
-            change.before = before;
-            change.after = after;
-            change.old = old;
-            change.new = new;
-            changes.push(change);
+            let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+            impact.entry = Some(ImpactEntry::new(kind, name));
+            impact.before = before;
+            impact.after = after;
+            impact.old = old;
+            impact.new = new;
+            impacts.push(impact);
         }
     }
 }
@@ -267,7 +267,7 @@ fn compare_availability<'a>(
     profiles: Revisions<&ProfileRevision<'a>>,
     zones: Revisions<&Zone<'a>>,
     region: &'a str,
-    changes: &mut Vec<Impact<'a>>,
+    impacts: &mut Vec<Impact<'a>>,
 ) {
     let Revisions { old, new } = profiles;
     let before = zones.old;
@@ -311,10 +311,10 @@ fn compare_availability<'a>(
             sides: Revisions::new((was, locate(before)), (is, locate(after))),
         };
         let entry = ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name);
-        let mut change = property.into_change(profiles, entry);
-        change.machine_types = machine_types;
-        change.volume_types = volume_types;
-        changes.push(change);
+        let mut impact = property.into_change(profiles, entry);
+        impact.machine_types = machine_types;
+        impact.volume_types = volume_types;
+        impacts.push(impact);
     }
 }
 

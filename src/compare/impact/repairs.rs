@@ -12,9 +12,9 @@ use crate::gardener::shoot::ImageVersion;
 pub(super) fn mark_repairs<'a>(
     comparison: ProfileComparison<'_, 'a>,
     trust: EditTrust,
-    changes: &mut Vec<Impact<'a>>,
+    impacts: &mut Vec<Impact<'a>>,
 ) {
-    if !changes.iter().any(may_repair) {
+    if !impacts.iter().any(may_repair) {
         return;
     }
     let profiles = Revisions::new(comparison.old, comparison.new);
@@ -37,37 +37,37 @@ pub(super) fn mark_repairs<'a>(
         })
     };
     let mut parts = Vec::new();
-    for change in changes.iter_mut().filter(|change| may_repair(change)) {
-        let (repaired, others): (Vec<&str>, Vec<&str>) = change
+    for impact in impacts.iter_mut().filter(|impact| may_repair(impact)) {
+        let (repaired, others): (Vec<&str>, Vec<&str>) = impact
             .machine_types
             .iter()
-            .partition(|name| change.images.iter().all(|version| is_repair(name, *version)));
+            .partition(|name| impact.images.iter().all(|version| is_repair(name, *version)));
         if others.is_empty() {
-            change.is_repair = true;
+            impact.is_repair = true;
         } else if !repaired.is_empty() {
-            change.machine_types = others;
-            parts.push(Impact { machine_types: repaired, is_repair: true, ..change.clone() });
+            impact.machine_types = others;
+            parts.push(Impact { machine_types: repaired, is_repair: true, ..impact.clone() });
         }
     }
-    changes.append(&mut parts);
+    impacts.append(&mut parts);
 }
 
 /// Lists the machine types for which a change to `version` is a repair.
 pub(super) fn list_repaired<'a>(
-    changes: &[Impact<'a>],
+    impacts: &[Impact<'a>],
     version: ImageVersion<'_>,
 ) -> HashSet<&'a str> {
     let mut repaired = HashSet::new();
-    for change in changes {
-        if change.is_repair && change.images.contains(&version) {
-            repaired.extend(&change.machine_types);
+    for impact in impacts {
+        if impact.is_repair && impact.images.contains(&version) {
+            repaired.extend(&impact.machine_types);
         }
     }
     repaired
 }
 
-fn may_repair(change: &Impact<'_>) -> bool {
-    matches!(change.kind(), ImpactKind::Incompatible | ImpactKind::Flavor | ImpactKind::Artifact)
-        && !change.machine_types.is_empty()
-        && !change.images.is_empty()
+fn may_repair(impact: &Impact<'_>) -> bool {
+    matches!(impact.kind(), ImpactKind::Incompatible | ImpactKind::Flavor | ImpactKind::Artifact)
+        && !impact.machine_types.is_empty()
+        && !impact.images.is_empty()
 }

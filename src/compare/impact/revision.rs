@@ -17,8 +17,9 @@ use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::{Answer, Mismatch};
 use crate::gardener::image_selection::ImageSelector;
 use crate::gardener::maintenance::Maintenance;
-use crate::gardener::matching::PairVerdict;
-use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
+use crate::gardener::matching::{
+    Incompatibility, IndexedImageVersion, MachineClassId, Matcher, PairVerdict,
+};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::ProfileCatalog;
 
@@ -120,7 +121,7 @@ impl<'a> ProfileRevision<'a> {
         let indices = machine_types.into_iter().filter_map(|name| self.machines.get(name));
         let classes: BTreeSet<_> = indices.map(|index| matcher.machines()[*index].class).collect();
         let lacks_architecture =
-            |class: &usize| matcher.representative(*class).architecture.is_none();
+            |class: &MachineClassId| matcher.representative(*class).architecture.is_none();
         if !classes.is_empty() && classes.iter().all(lacks_architecture) {
             return Some(describe_answer(&Answer::Incompatible(Mismatch::UnknownArchitecture)));
         }

@@ -29,9 +29,9 @@ struct Pair<'c, 'a> {
 
 impl<'c, 'a> Pair<'c, 'a> {
     /// Returns the first combination that a change names. All of them have the same selection.
-    fn find(profile: &'c ProfileRevision<'a>, change: &Impact<'a>) -> Option<Self> {
-        let machine = profile.machines.get(change.machine_types.first()?)?;
-        let version = profile.versions.get(change.images.first()?)?;
+    fn find(profile: &'c ProfileRevision<'a>, impact: &Impact<'a>) -> Option<Self> {
+        let machine = profile.machines.get(impact.machine_types.first()?)?;
+        let version = profile.versions.get(impact.images.first()?)?;
         let matcher = profile.matcher;
         Some(Self {
             profile,
@@ -69,40 +69,40 @@ struct EffectFinder<'c, 'a> {
 /// Sets the flavor effect of the changes that have one, apart from new versions.
 pub(super) fn add_flavor_effects<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    changes: &mut [Impact<'a>],
+    impacts: &mut [Impact<'a>],
 ) {
-    let finder = EffectFinder::new(comparison, changes);
-    for (position, change) in changes.iter_mut().enumerate() {
-        change.flavor = match change.kind() {
-            ImpactKind::Added if change.list() == Some(ImpactEntryKind::MachineType) => {
-                finder.find_default_flavor(change).map(FlavorEffect::Selected)
+    let finder = EffectFinder::new(comparison, impacts);
+    for (position, impact) in impacts.iter_mut().enumerate() {
+        impact.flavor = match impact.kind() {
+            ImpactKind::Added if impact.list() == Some(ImpactEntryKind::MachineType) => {
+                finder.find_default_flavor(impact).map(FlavorEffect::Selected)
             }
             ImpactKind::Incompatible => {
-                let machine_types = change.machine_types.iter().copied();
-                let version = change.images.first();
+                let machine_types = impact.machine_types.iter().copied();
+                let version = impact.images.first();
                 let reason = version.and_then(|version| {
                     comparison.new.explain_incompatibility(machine_types, *version)
                 });
                 Some(FlavorEffect::Incompatible(reason))
             }
-            ImpactKind::Compatible => finder.explain_gain(change),
-            ImpactKind::Flavor => finder.compare_flavors(change),
+            ImpactKind::Compatible => finder.explain_gain(impact),
+            ImpactKind::Flavor => finder.compare_flavors(impact),
             ImpactKind::Artifact => {
-                change.flavor.take().or_else(|| finder.explain_replacement(position, change))
+                impact.flavor.take().or_else(|| finder.explain_replacement(position, impact))
             }
             _ => None,
         };
-        change.is_out_of_service = change.flavor.is_some() && finder.is_out_of_service(change);
+        impact.is_out_of_service = impact.flavor.is_some() && finder.is_out_of_service(impact);
     }
 }
 
 /// Returns [`FlavorEffect::Unchanged`] if none of a profile's `changes` alters what a machine type gets.
 pub(crate) fn find_unchanged_selection(
-    changes: &[Impact<'_>],
+    impacts: &[Impact<'_>],
     are_images_known: bool,
 ) -> Option<FlavorEffect> {
-    let keeps_images = changes.iter().all(|change| match change.kind() {
-        ImpactKind::Flavor => matches!(change.flavor, Some(FlavorEffect::Relabeled(_))),
+    let keeps_images = impacts.iter().all(|impact| match impact.kind() {
+        ImpactKind::Flavor => matches!(impact.flavor, Some(FlavorEffect::Relabeled(_))),
         ImpactKind::Compatible
         | ImpactKind::Incompatible
         | ImpactKind::Artifact
@@ -113,15 +113,15 @@ pub(crate) fn find_unchanged_selection(
 }
 
 /// Marks the edits to `machineCapabilities` if every machine type keeps what it gets.
-pub(super) fn mark_unchanged_selection(profile: &ProfileRevision<'_>, changes: &mut [Impact<'_>]) {
-    let effect = find_unchanged_selection(changes, profile.catalog.is_some());
-    for change in changes.iter_mut().filter(|change| change.kind() == ImpactKind::Vocabulary) {
-        change.flavor.clone_from(&effect);
+pub(super) fn mark_unchanged_selection(profile: &ProfileRevision<'_>, impacts: &mut [Impact<'_>]) {
+    let effect = find_unchanged_selection(impacts, profile.catalog.is_some());
+    for impact in impacts.iter_mut().filter(|impact| impact.kind() == ImpactKind::Vocabulary) {
+        impact.flavor.clone_from(&effect);
     }
 }
 
 impl<'c, 'a> EffectFinder<'c, 'a> {
-    fn new(comparison: ProfileComparison<'c, 'a>, changes: &[Impact<'a>]) -> Self {
+    fn new(comparison: ProfileComparison<'c, 'a>, impacts: &[Impact<'a>]) -> Self {
         let ProfileComparison { old, new, .. } = comparison;
         let layouts = Revisions::new(old, new).map(|profile| profile.matcher.layout());
         let redefined = (0..layouts.new.capabilities()).filter(|index| {
@@ -132,35 +132,35 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         });
         let mut replaced: HashMap<_, HashSet<_>> = HashMap::new();
         let mut previous_users = HashMap::new();
-        for (position, change) in changes.iter().enumerate() {
-            if !change.moves().is_empty()
-                && change.flavor.as_ref().and_then(FlavorEffect::networking).is_none()
+        for (position, impact) in impacts.iter().enumerate() {
+            if !impact.moves().is_empty()
+                && impact.flavor.as_ref().and_then(FlavorEffect::networking).is_none()
             {
-                for version in &change.images {
-                    replaced.entry(*version).or_default().extend(&change.machine_types);
+                for version in &impact.images {
+                    replaced.entry(*version).or_default().extend(&impact.machine_types);
                 }
             }
-            for replacement in change.moves() {
+            for replacement in impact.moves() {
                 if let Some(image) = &replacement.before {
                     previous_users
-                        .insert((change.images[replacement.image], image.clone()), position);
+                        .insert((impact.images[replacement.image], image.clone()), position);
                 }
             }
         }
         Self { comparison, redefined: redefined.collect(), replaced, previous_users }
     }
 
-    fn is_out_of_service(&self, change: &Impact<'a>) -> bool {
+    fn is_out_of_service(&self, impact: &Impact<'a>) -> bool {
         let ProfileComparison { new, now, .. } = self.comparison;
-        let mut machines = change.machine_types.iter().filter_map(|name| new.machines.get(name));
-        let mut versions = change.images.iter().filter_map(|version| new.versions.get(version));
+        let mut machines = impact.machine_types.iter().filter_map(|name| new.machines.get(name));
+        let mut versions = impact.images.iter().filter_map(|version| new.versions.get(version));
         machines.all(|index| !new.matcher.machines()[*index].is_usable())
             || versions.all(|index| new.matcher.current(*index, now) == Classification::Expired)
     }
 
-    fn find_pairs(&self, change: &Impact<'a>) -> Option<Revisions<Pair<'c, 'a>>> {
+    fn find_pairs(&self, impact: &Impact<'a>) -> Option<Revisions<Pair<'c, 'a>>> {
         let profiles = Revisions::new(self.comparison.old, self.comparison.new);
-        profiles.map(|profile| Pair::find(profile, change)).transpose()
+        profiles.map(|profile| Pair::find(profile, impact)).transpose()
     }
 
     fn pair_flavors(&self, pairs: Revisions<Pair<'_, 'a>>) -> FlavorPairing<'a> {
@@ -168,10 +168,10 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         FlavorPairing::new(matcher, pairs.old.version, pairs.new.version, &self.redefined)
     }
 
-    fn find_default_flavor(&self, change: &Impact<'a>) -> Option<String> {
+    fn find_default_flavor(&self, impact: &Impact<'a>) -> Option<String> {
         let profile = self.comparison.new;
         let matcher = profile.matcher;
-        let machine = &matcher.machines()[*profile.machines.get(change.machine_types.first()?)?];
+        let machine = &matcher.machines()[*profile.machines.get(impact.machine_types.first()?)?];
         let request = ImageRequest {
             image: None,
             version: None,
@@ -187,12 +187,12 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         }
     }
 
-    fn explain_gain(&self, change: &Impact<'a>) -> Option<FlavorEffect> {
-        let pairs = self.find_pairs(change)?;
+    fn explain_gain(&self, impact: &Impact<'a>) -> Option<FlavorEffect> {
+        let pairs = self.find_pairs(impact)?;
         let name = pairs.new.name();
         let is_new_flavor = match pairs.new.flavor() {
             Some(flavor) => self.pair_flavors(pairs).find_origin(flavor).is_none(),
-            None => !change.causes.contains(&ImpactCause::ChangedMachineType),
+            None => !impact.causes.contains(&ImpactCause::ChangedMachineType),
         };
         Some(if is_new_flavor {
             FlavorEffect::Supported(name)
@@ -201,8 +201,8 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         })
     }
 
-    fn compare_flavors(&self, change: &Impact<'a>) -> Option<FlavorEffect> {
-        let pairs = self.find_pairs(change)?;
+    fn compare_flavors(&self, impact: &Impact<'a>) -> Option<FlavorEffect> {
+        let pairs = self.find_pairs(impact)?;
         let matcher = self.comparison.new.matcher;
         let pairing = self.pair_flavors(pairs);
         let flavors = pairs.old.flavor().zip(pairs.new.flavor());
@@ -221,7 +221,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         {
             names.old = matcher.name_row(row);
         }
-        if is_same_build || self.keeps_provider_images(change, pairs.new) {
+        if is_same_build || self.keeps_provider_images(impact, pairs.new) {
             return Some(FlavorEffect::Relabeled(names));
         }
         // The architecture names a version without flavors, and may also be the name of the other flavor.
@@ -241,12 +241,12 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         })
     }
 
-    fn keeps_provider_images(&self, change: &Impact<'a>, pair: Pair<'_, 'a>) -> bool {
+    fn keeps_provider_images(&self, impact: &Impact<'a>, pair: Pair<'_, 'a>) -> bool {
         let ProfileComparison { old, new, maps, .. } = self.comparison;
         let map = maps.for_provider_images(Revisions::new(old, new)).new;
-        change.images.iter().all(|version| {
+        impact.images.iter().all(|version| {
             let is_replaced = self.replaced.get(version).is_some_and(|replaced| {
-                change.machine_types.iter().any(|name| replaced.contains(name))
+                impact.machine_types.iter().any(|name| replaced.contains(name))
             });
             let cell = map.cell(pair.machine.class, pair.profile.versions[version]);
             !is_replaced
@@ -256,16 +256,16 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
     }
 
     /// Replacing a provider image with a new one is an ordinary edit, and has no flavor effect.
-    fn explain_replacement(&self, position: usize, change: &Impact<'a>) -> Option<FlavorEffect> {
-        let pairs = self.find_pairs(change)?;
+    fn explain_replacement(&self, position: usize, impact: &Impact<'a>) -> Option<FlavorEffect> {
+        let pairs = self.find_pairs(impact)?;
         let architectures =
             pairs.map(|pair| pair.machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE));
         if architectures.is_changed() && pairs.new.flavor().is_none() {
             return Some(FlavorEffect::Moved(FlavorMove::Flavor(architectures.map(str::to_owned))));
         }
-        let is_swapped = change.moves().iter().any(|replacement| {
+        let is_swapped = impact.moves().iter().any(|replacement| {
             let key =
-                replacement.after.clone().map(|image| (change.images[replacement.image], image));
+                replacement.after.clone().map(|image| (impact.images[replacement.image], image));
             key.and_then(|key| self.previous_users.get(&key))
                 .is_some_and(|other| *other != position)
         });

@@ -87,28 +87,28 @@ pub(super) fn build_typical_pool<'a>(
 }
 
 /// Returns the harm that a change would do to any Shoot that uses its entry.
-pub(crate) fn find_potential_risk<'a>(change: &Impact<'a>) -> Option<ShootRisk<'a>> {
-    let entry = change.entry.as_ref()?;
+pub(crate) fn find_potential_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {
+    let entry = impact.entry.as_ref()?;
     let version = || format_version((entry.of, &entry.name));
-    let (risk, effect) = match &change.what {
+    let (risk, effect) = match &impact.what {
         ImpactDetail::Removed if entry.list == ImpactEntryKind::MachineType => (
             Risk::after(RiskKind::Unavailable, Time::MIN),
             format!("machine type {entry} can no longer be used"),
         ),
         ImpactDetail::Classification => {
-            let risk = Risk::after(RiskKind::ForcedUpgrade, change.earlier_expiration()?);
+            let risk = Risk::after(RiskKind::ForcedUpgrade, impact.earlier_expiration()?);
             let time = match risk.date {
                 None => " in the next maintenance window",
                 Some(_) => "",
             };
-            let target = match change.forced_targets.as_slice() {
+            let target = match impact.forced_targets.as_slice() {
                 [] => String::new(),
                 targets => format!(" to {}", targets.join(" or ")),
             };
             (risk, format!("forced upgrade of {}{target}{time}", version()))
         }
         ImpactDetail::Stuck(_) => (
-            Risk::after(RiskKind::NoUpgradePath, change.upgrade_path_lost_at()?),
+            Risk::after(RiskKind::NoUpgradePath, impact.upgrade_path_lost_at()?),
             format!("no upgrade path for {}", version()),
         ),
         _ => return None,
@@ -119,11 +119,11 @@ pub(crate) fn find_potential_risk<'a>(change: &Impact<'a>) -> Option<ShootRisk<'
         kind: risk.kind,
         date: risk.date,
         effect,
-        reason: change
+        reason: impact
             .missing_upgrade_path()
             .map(|missing| describe_missing_upgrade_path(missing.fault, QuoteStyle::Plain)),
         entries: vec![entry.clone()],
-        place: change.new,
+        place: impact.new,
         pools: Vec::new(),
         release: None,
     })

@@ -145,10 +145,10 @@ impl<'a> CauseFinder<'a> {
 }
 
 /// Whether a change describes an edit of an entry, rather than a consequence of one.
-fn is_edit(change: &Impact<'_>) -> bool {
-    change.entry.is_some()
+fn is_edit(impact: &Impact<'_>) -> bool {
+    impact.entry.is_some()
         && matches!(
-            change.kind(),
+            impact.kind(),
             ImpactKind::Impossible
                 | ImpactKind::Removed
                 | ImpactKind::Changed

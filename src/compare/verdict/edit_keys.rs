@@ -115,26 +115,26 @@ impl EntryName {
 }
 
 impl ChangeKey {
-    fn new(object: &ChangedObject<'_>, change: &Impact<'_>) -> Box<Self> {
+    fn new(object: &ChangedObject<'_>, impact: &Impact<'_>) -> Box<Self> {
         let mut scope = Vec::new();
-        if !is_general_default(object, change) {
-            let names = [&change.machine_types, &change.volume_types, &change.regions];
+        if !is_general_default(object, impact) {
+            let names = [&impact.machine_types, &impact.volume_types, &impact.regions];
             scope.extend(names.into_iter().flatten().map(|name| (*name).to_owned()));
-            scope.extend(change.images.iter().map(|(image, version)| format!("{image} {version}")));
-            let images = change.moves().iter().flat_map(|moved| [&moved.before, &moved.after]);
+            scope.extend(impact.images.iter().map(|(image, version)| format!("{image} {version}")));
+            let images = impact.moves().iter().flat_map(|moved| [&moved.before, &moved.after]);
             scope.extend(images.flatten().cloned());
         }
-        let pool = match change.pools.first() {
+        let pool = match impact.pools.first() {
             Some(affected) if object.is_shoot() => affected.pool,
             _ => "",
         };
         Box::new(Self {
-            kind: change.kind(),
-            cause: change.causes.first().copied(),
-            entry: change.entry.as_ref().map(EntryName::new),
-            before: change.before.clone(),
-            after: change.after.clone(),
-            version_step: change.version_step,
+            kind: impact.kind(),
+            cause: impact.causes.first().copied(),
+            entry: impact.entry.as_ref().map(EntryName::new),
+            before: impact.before.clone(),
+            after: impact.after.clone(),
+            version_step: impact.version_step,
             pool: pool.to_owned(),
             scope,
         })
@@ -143,16 +143,16 @@ impl ChangeKey {
 
 /// Whether a default changes for most machine types, so that their names, which differ between
 /// profiles, add little.
-pub(crate) fn is_general_default(object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
+pub(crate) fn is_general_default(object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
     object.profile.as_ref().is_some_and(|profile| {
-        change.kind() == ImpactKind::Default
-            && 2 * change.machine_types.len() > profile.machine_types.len()
+        impact.kind() == ImpactKind::Default
+            && 2 * impact.machine_types.len() > profile.machine_types.len()
     })
 }
 
 impl EditKey {
-    pub(crate) fn for_change(object: &ChangedObject<'_>, change: &Impact<'_>) -> Self {
-        Self::Change(ChangeKey::new(object, change))
+    pub(crate) fn for_change(object: &ChangedObject<'_>, impact: &Impact<'_>) -> Self {
+        Self::Change(ChangeKey::new(object, impact))
     }
 
     pub(crate) fn for_field(field: &FieldEdit) -> Self {

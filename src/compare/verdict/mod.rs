@@ -440,8 +440,8 @@ impl<'a> Assessment<'a> {
 }
 
 /// Whether a change is an expected result of other changes, and is listed after them.
-fn is_consequence(object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
-    match change.kind() {
+fn is_consequence(object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
+    match impact.kind() {
         ImpactKind::Default | ImpactKind::Maintenance => true,
         ImpactKind::Flavor | ImpactKind::Artifact => object.is_shoot(),
         _ => false,

@@ -161,15 +161,15 @@ impl<'p> ExitPolicy<'p> {
 
     /// Returns the kind under which a change is denied. One change can count as several kinds: a
     /// removal that invalidates worker pools is both `impossible` and `removed`.
-    pub(super) fn denies_change(self, change: &Impact<'_>) -> Option<DeniedKind> {
+    pub(super) fn denies_change(self, impact: &Impact<'_>) -> Option<DeniedKind> {
         let denies = |kind| self.denied().contains(&DeniedKind::Impact(kind));
-        if change.missing().is_some() && denies(ImpactKind::NoArtifact) {
+        if impact.missing().is_some() && denies(ImpactKind::NoArtifact) {
             return Some(DeniedKind::Impact(ImpactKind::NoArtifact));
         }
         let is_denied = self.denied().contains(&DeniedKind::Any)
-            || denies(change.kind())
-            || change.is_removed() && denies(ImpactKind::Removed);
-        is_denied.then(|| DeniedKind::Impact(change.kind()))
+            || denies(impact.kind())
+            || impact.is_removed() && denies(ImpactKind::Removed);
+        is_denied.then(|| DeniedKind::Impact(impact.kind()))
     }
 
     pub(super) fn denies_risk(self, kind: RiskKind) -> Option<DeniedKind> {

@@ -234,36 +234,36 @@ fn name_field(object: &ChangedObject<'_>, field: &FieldEdit) -> String {
 
 fn add_to_scope<'a>(
     (names, machine_types): &mut (Vec<String>, BTreeSet<&'a str>),
-    change: &Impact<'a>,
+    impact: &Impact<'a>,
 ) {
-    machine_types.extend(&change.machine_types);
-    match &change.entry {
+    machine_types.extend(&impact.machine_types);
+    match &impact.entry {
         Some(entry) if entry.list == ImpactEntryKind::KubernetesVersion => {
             names.push(format!("Kubernetes {entry}"));
         }
         Some(entry) if entry.list == ImpactEntryKind::Zone => names.push(entry.name.to_string()),
         Some(entry) => names.push(entry.to_string()),
         None => {
-            names.extend(change.images.iter().map(|(image, version)| format!("{image} {version}")));
+            names.extend(impact.images.iter().map(|(image, version)| format!("{image} {version}")));
         }
     }
 }
 
 impl ProfileEdit {
     /// Returns nothing for a consequence of other edits.
-    fn from_change(change: &Impact<'_>) -> Vec<Self> {
-        let values = Revisions::new(&change.before, &change.after);
+    fn from_change(impact: &Impact<'_>) -> Vec<Self> {
+        let values = Revisions::new(&impact.before, &impact.after);
         let lifecycles = values.map(|value| match value {
             Some(ChangeValue::Lifecycle(lifecycle)) => Some(lifecycle.clone()),
             _ => None,
         });
-        let edit = match (change.kind(), change.list(), &change.flavor) {
-            _ if change.is_repair => Some(Self::Repair),
+        let edit = match (impact.kind(), impact.list(), &impact.flavor) {
+            _ if impact.is_repair => Some(Self::Repair),
             (ImpactKind::Vocabulary, _, flavor) => {
-                let edits = list_capability_edits(change).into_iter();
+                let edits = list_capability_edits(impact).into_iter();
                 return edits.map(|edit| Self::Capabilities(edit, flavor.clone())).collect();
             }
-            (ImpactKind::Format, ..) => Some(Self::Format(change.after.is_some())),
+            (ImpactKind::Format, ..) => Some(Self::Format(impact.after.is_some())),
             (ImpactKind::Added, Some(ImpactEntryKind::MachineType), flavor) => {
                 Some(Self::AddedMachineType(match flavor {
                     Some(FlavorEffect::Selected(name)) => Some(name.clone()),
@@ -281,10 +281,10 @@ impl ProfileEdit {
             }
             (ImpactKind::Artifact, ..) => Some(Self::ProviderImage),
             (ImpactKind::Changed, Some(ImpactEntryKind::Zone), _) => {
-                Some(Self::Availability(!change.causes.contains(&ImpactCause::UnavailableInZone)))
+                Some(Self::Availability(!impact.causes.contains(&ImpactCause::UnavailableInZone)))
             }
             (ImpactKind::Changed, Some(kind), _) => {
-                Some(Self::Property(kind, change.property, values.map(Clone::clone)))
+                Some(Self::Property(kind, impact.property, values.map(Clone::clone)))
             }
             _ => None,
         };

@@ -54,20 +54,20 @@ impl RejectedRemovals {
     pub(super) fn find(
         &self,
         object: &ChangedObject<'_>,
-        change: &Impact<'_>,
+        impact: &Impact<'_>,
     ) -> Option<RemovalId> {
-        let entry = change.entry.as_ref()?;
+        let entry = impact.entry.as_ref()?;
         if !matches!(entry.list, ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
-            || change.kind() != ImpactKind::Removed && !change.is_removed()
+            || impact.kind() != ImpactKind::Removed && !impact.is_removed()
         {
             return None;
         }
         let profile = object.item.object.qualified();
         let definitions = self.definitions.get(&profile)?;
-        let in_base = definitions.iter().find(|(place, _)| Some(*place) == change.old);
+        let in_base = definitions.iter().find(|(place, _)| Some(*place) == impact.old);
         // If the profile is in an export, the error points there.
         let (definition, _) = in_base.or_else(|| {
-            if change.pools.is_empty() {
+            if impact.pools.is_empty() {
                 return None;
             }
             definitions.iter().find(|(_, name)| name.as_deref() == Some(&*entry.name))

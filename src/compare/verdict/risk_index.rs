@@ -68,19 +68,19 @@ impl<'a> RiskIndex<'a> {
     pub(crate) fn is_routine(
         &self,
         object: &ChangedObject<'_>,
-        change: &Impact<'_>,
+        impact: &Impact<'_>,
         pool: &AffectedPool<'_>,
     ) -> bool {
         let is_prevented = |risk: &ShootRisk<'_>| match risk.kind {
             RiskKind::UpdatesBlocked => true,
             RiskKind::MaintenanceFails | RiskKind::NoArtifact => {
-                risk.date.is_none() && change.fails()
+                risk.date.is_none() && impact.fails()
             }
             _ => false,
         };
-        let is_update = change.kind() == ImpactKind::Maintenance;
+        let is_update = impact.kind() == ImpactKind::Maintenance;
         !(is_update && self.of_shoot(object, pool).any(is_prevented))
-            && self.find_for_pool(object, change, pool).next().is_none()
+            && self.find_for_pool(object, impact, pool).next().is_none()
     }
 
     /// The most severe risk that an impact has for one of its pools, preferably on its own date.
@@ -102,11 +102,11 @@ impl<'a> RiskIndex<'a> {
         &self,
         owner: usize,
         object: &ChangedObject<'_>,
-        change: &Impact<'_>,
+        impact: &Impact<'_>,
     ) -> Vec<usize> {
         let potential = self.without_shoots.get(&owner).into_iter().flatten();
-        let potential = potential.filter(|position| leads_to(change, self.risks[**position].1));
-        let known = change.pools.iter().flat_map(|pool| self.find_for_pool(object, change, pool));
+        let potential = potential.filter(|position| leads_to(impact, self.risks[**position].1));
+        let known = impact.pools.iter().flat_map(|pool| self.find_for_pool(object, impact, pool));
         let mut positions: Vec<usize> = potential.copied().chain(known).collect();
         positions.sort_unstable();
         positions.dedup();
@@ -116,12 +116,12 @@ impl<'a> RiskIndex<'a> {
     fn find_for_pool(
         &self,
         object: &ChangedObject<'_>,
-        change: &Impact<'_>,
+        impact: &Impact<'_>,
         pool: &AffectedPool<'_>,
     ) -> impl Iterator<Item = usize> {
         self.entries(object, pool).iter().filter_map(move |&(position, name)| {
             let is_same_pool = name == pool.pool || name.is_empty() || pool.pool.is_empty();
-            (is_same_pool && leads_to(change, self.risks[position].1)).then_some(position)
+            (is_same_pool && leads_to(impact, self.risks[position].1)).then_some(position)
         })
     }
 
@@ -132,9 +132,9 @@ impl<'a> RiskIndex<'a> {
 }
 
 /// Whether a risk is what a change means for a pool that has both.
-fn leads_to(change: &Impact<'_>, risk: &ShootRisk<'_>) -> bool {
-    let is_like = match change.kind() {
-        _ if change.missing().is_some() => {
+fn leads_to(impact: &Impact<'_>, risk: &ShootRisk<'_>) -> bool {
+    let is_like = match impact.kind() {
+        _ if impact.missing().is_some() => {
             matches!(
                 risk.kind,
                 RiskKind::UpdatesBlocked | RiskKind::NoArtifact | RiskKind::ArtifactChanged
@@ -155,12 +155,12 @@ fn leads_to(change: &Impact<'_>, risk: &ShootRisk<'_>) -> bool {
                 risk.kind,
                 RiskKind::Unavailable | RiskKind::FlavorChanged | RiskKind::ArtifactChanged
             );
-            change.after.is_some() && risk.date.is_none() && !is_about_present
+            impact.after.is_some() && risk.date.is_none() && !is_about_present
         }
-        ImpactKind::Stuck => change.after.is_some() && risk.kind == RiskKind::NoUpgradePath,
+        ImpactKind::Stuck => impact.after.is_some() && risk.kind == RiskKind::NoUpgradePath,
         _ => false,
     };
-    is_like && change.involves(&risk.entries)
+    is_like && impact.involves(&risk.entries)
 }
 
 /// Whether a risk is the upgrade that a new expiration date forces later.

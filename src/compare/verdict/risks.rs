@@ -14,8 +14,7 @@ use crate::base::source::{FileId, Place, Sources};
 use crate::compare::impact::{
     AffectedPool, Impact, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
 };
-use crate::compare::plan::ChangeState;
-use crate::compare::plan::{ChangedObject, Comparison, OpenQuestion};
+use crate::compare::plan::{ChangeState, ChangedObject, Comparison, OpenQuestion};
 use crate::linter::rules::namespaced::invalid_overrides::is_invalid_override;
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
@@ -339,8 +338,8 @@ fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
     });
 }
 
-fn is_among(change: &Impact<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
-    change.entry.as_ref().is_some_and(|entry| entries.contains(&entry))
+fn is_among(impact: &Impact<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
+    impact.entry.as_ref().is_some_and(|entry| entries.contains(&entry))
 }
 
 /// Returns each pool once, ordered by name.

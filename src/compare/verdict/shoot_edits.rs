@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::GapSubject;
-use super::{Assessment, Category, ItemContent, ShootId};
+use super::{Assessment, Category, GapSubject, ItemContent, ShootId};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::base::model::edit_path::EditPath;
@@ -206,10 +205,10 @@ impl ShootEdit {
         Self::Field { path: field.path.clone(), values: field.report_values() }
     }
 
-    fn from_change(change: &Impact<'_>) -> Option<Self> {
-        let pool = change.pools.first()?.pool.to_owned();
-        let value = change.after.as_ref().map(ToString::to_string);
-        Some(match (change.kind(), change.list()?) {
+    fn from_change(impact: &Impact<'_>) -> Option<Self> {
+        let pool = impact.pools.first()?.pool.to_owned();
+        let value = impact.after.as_ref().map(ToString::to_string);
+        Some(match (impact.kind(), impact.list()?) {
             (ImpactKind::Added, ImpactEntryKind::WorkerPool) => Self::AddedPool(pool),
             (_, ImpactEntryKind::Limit | ImpactEntryKind::Volume) => return None,
             (_, ImpactEntryKind::AutoUpdate) => Self::Field {
@@ -220,10 +219,10 @@ impl ShootEdit {
                 // A placeholder may stand for the version that the Shoot already runs.
                 let version =
                     value.filter(|text| text.starts_with(|first: char| first.is_ascii_digit()))?;
-                Self::Kubernetes { pool, version, step: change.version_step }
+                Self::Kubernetes { pool, version, step: impact.version_step }
             }
             (ImpactKind::Changed, kind) => {
-                Self::Entry { kind, value: value?, step: change.version_step }
+                Self::Entry { kind, value: value?, step: impact.version_step }
             }
             _ => return None,
         })

@@ -85,22 +85,22 @@ impl<'a> Assessment<'a> {
         Some(Finding { subject: Arc::clone(object.item.subject()), help: Some(help), ..finding })
     }
 
-    fn find_harm(&self, change: &Impact<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
-        match change.kind() {
-            ImpactKind::Removed => describe_removal(change, old),
-            ImpactKind::Classification | ImpactKind::Stuck => self.describe_expiration(change, old),
-            _ => describe_replacement(change, old, self.policy.now),
+    fn find_harm(&self, impact: &Impact<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
+        match impact.kind() {
+            ImpactKind::Removed => describe_removal(impact, old),
+            ImpactKind::Classification | ImpactKind::Stuck => self.describe_expiration(impact, old),
+            _ => describe_replacement(impact, old, self.policy.now),
         }
     }
 
     /// A date with enough notice leaves the owners time to react.
     fn describe_expiration(
         &self,
-        change: &Impact<'_>,
+        impact: &Impact<'_>,
         old: &CloudProfile<'_>,
     ) -> Option<UnseenHarm> {
-        let risk = find_potential_risk(change)?;
-        let entry = change.entry.as_ref()?;
+        let risk = find_potential_risk(impact)?;
+        let entry = impact.entry.as_ref()?;
         let version = (entry.of, &*entry.name);
         if self.policy.has_notice(risk.date) || !is_offered(old, version, self.policy.now) {
             return None;
@@ -117,8 +117,8 @@ impl<'a> Assessment<'a> {
 }
 
 /// The comparison itself asks for Shoots if a version is removed.
-fn describe_removal(change: &Impact<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
-    let entry = change.entry.as_ref()?;
+fn describe_removal(impact: &Impact<'_>, old: &CloudProfile<'_>) -> Option<UnseenHarm> {
+    let entry = impact.entry.as_ref()?;
     let noun = match entry.list {
         ImpactEntryKind::MachineType if is_usable(old, &entry.name) => "machine type",
         ImpactEntryKind::VolumeType if is_usable_volume(old, &entry.name) => "volume type",
@@ -132,16 +132,16 @@ fn describe_removal(change: &Impact<'_>, old: &CloudProfile<'_>) -> Option<Unsee
 
 /// Describes a version on which pools would not keep their image.
 fn describe_replacement(
-    change: &Impact<'_>,
+    impact: &Impact<'_>,
     old: &CloudProfile<'_>,
     now: Time,
 ) -> Option<UnseenHarm> {
-    if change.is_repair || change.is_out_of_service {
+    if impact.is_repair || impact.is_out_of_service {
         return None;
     }
-    let networking = change.flavor.as_ref().and_then(FlavorEffect::networking);
-    let is_replaced = change.moves().iter().any(|moved| moved.before.is_some());
-    let (kind, effect) = match (change.kind(), networking) {
+    let networking = impact.flavor.as_ref().and_then(FlavorEffect::networking);
+    let is_replaced = impact.moves().iter().any(|moved| moved.before.is_some());
+    let (kind, effect) = match (impact.kind(), networking) {
         (ImpactKind::NoArtifact, _) => (RiskKind::NoArtifact, "loses a provider image"),
         (ImpactKind::Incompatible, _) => (RiskKind::UpdatesBlocked, "loses a flavor"),
         (ImpactKind::Artifact, Some(true)) => {
@@ -155,9 +155,9 @@ fn describe_replacement(
         }
         _ => return None,
     };
-    let version = change.images.iter().copied().find(|version| is_offered(old, *version, now))?;
+    let version = impact.images.iter().copied().find(|version| is_offered(old, *version, now))?;
     let version = format_version(version);
-    let effect = match change.machine_types[..] {
+    let effect = match impact.machine_types[..] {
         [only] => format!("{version} {effect} on {only}"),
         _ => format!("{version} {effect}"),
     };

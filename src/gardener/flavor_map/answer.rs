@@ -7,7 +7,7 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::capability::worker::Requirement;
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
-use crate::gardener::matching::{Incompatibility, IndexedMachineType, PairVerdict};
+use crate::gardener::matching::{Incompatibility, IndexedMachineType, MachineClassId, PairVerdict};
 use crate::gardener::provider::lookup::{AbsentEntry, Artifact, Catalog, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
 
@@ -196,7 +196,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Returns the provider image in the first region that has one.
-    fn find_artifact(&self, class: usize, version: usize) -> Option<&Artifact<'t>> {
+    fn find_artifact(&self, class: MachineClassId, version: usize) -> Option<&Artifact<'t>> {
         self.cell(class, version)?.first_image()
     }
 
@@ -236,7 +236,11 @@ impl<'t> FlavorMap<'_, 't> {
 
     /// Returns the failure, if any, in each class of regions that offers the machine class. If no
     /// region offers it, all of them count.
-    fn list_lookup_failures(&self, class: usize, version: usize) -> Vec<Option<&NoArtifact>> {
+    fn list_lookup_failures(
+        &self,
+        class: MachineClassId,
+        version: usize,
+    ) -> Vec<Option<&NoArtifact>> {
         let Some(cell) = self.cell(class, version) else {
             return Vec::new();
         };

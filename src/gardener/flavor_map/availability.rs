@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::gardener::matching::Matcher;
+use crate::gardener::matching::{MachineClassId, Matcher};
 
 /// The availability of machine classes by region. No provider image is needed where a class is
 /// unavailable in all zones.
 pub(super) struct RegionAvailability<'a> {
     /// For each region, the classes that are unavailable in all its zones.
-    unavailable: HashMap<&'a str, BTreeSet<usize>>,
+    unavailable: HashMap<&'a str, BTreeSet<MachineClassId>>,
 }
 
 impl<'a> RegionAvailability<'a> {
@@ -36,7 +36,7 @@ impl<'a> RegionAvailability<'a> {
     }
 
     /// Whether some machine type of a class is available in some zone of a region.
-    pub(super) fn is_available(&self, class: usize, region: &str) -> bool {
+    pub(super) fn is_available(&self, class: MachineClassId, region: &str) -> bool {
         self.unavailable.get(region).is_none_or(|classes| !classes.contains(&class))
     }
 }

@@ -12,13 +12,13 @@ impl<'t> FlavorMap<'_, 't> {
         let machines = indices.iter().map(|index| &self.matcher.machines()[*index]);
         let mut hardware_counts = vec![0; self.matcher.machine_classes()];
         for machine in self.list_distinct_hardware(machines.clone().collect()) {
-            hardware_counts[machine.class] += 1;
+            hardware_counts[machine.class.index()] += 1;
         }
         let mut distinct = Vec::new();
         let mut by_hardware = HashMap::new();
         let mut numbers = Vec::with_capacity(indices.len());
         for machine in machines {
-            if hardware_counts[machine.class] == 1 {
+            if hardware_counts[machine.class.index()] == 1 {
                 numbers.push(0);
                 continue;
             }

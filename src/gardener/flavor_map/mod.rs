@@ -32,7 +32,7 @@ use crate::base::grouping::group_by_key;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::hardware::{BootIndex, ImageFact};
 use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
+use crate::gardener::matching::{IndexedMachineType, MachineClassId, Matcher, VersionClass};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Catalog, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
@@ -46,7 +46,7 @@ pub(crate) use replacements::Replacement;
 pub(crate) use slice::MapCell;
 use slice::VersionSlice;
 
-/// The answers for one profile. Classes and versions are indices into the matcher's lists.
+/// The answers for one profile. A version is its position in the matcher's list.
 pub(crate) struct FlavorMap<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
     catalog: Option<&'m Catalog<'m, 't>>,
@@ -157,14 +157,18 @@ impl<'m, 't> FlavorMap<'m, 't> {
 
     /// Returns the provider images of a version for a machine class, unless they are not known. The
     /// version need not be compatible.
-    pub(crate) fn cell(&self, class: usize, version: usize) -> Option<MapCell<'_, 'm, 't>> {
+    pub(crate) fn cell(
+        &self,
+        class: MachineClassId,
+        version: usize,
+    ) -> Option<MapCell<'_, 'm, 't>> {
         let catalog = self.catalog?;
         let versions = self.matcher.versions();
         let entry = &versions[version];
         let slices = self.slices.get_or_init(|| versions.iter().map(|_| OnceCell::new()).collect());
         let slice = slices[version]
             .get_or_init(|| VersionSlice::new(self.matcher, catalog, entry, &self.regions));
-        let row = self.provider_rows[class].get_or_init(|| {
+        let row = self.provider_rows[class.index()].get_or_init(|| {
             let machine = self.matcher.representative(class);
             let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
             catalog.machine_row(machine.machine_type, architecture)
@@ -174,7 +178,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
 
     /// Whether some zone of a region offers a machine type of the class. If none does, the class
     /// needs no provider image there.
-    pub(crate) fn is_offered(&self, class: usize, region: &str) -> bool {
+    pub(crate) fn is_offered(&self, class: MachineClassId, region: &str) -> bool {
         let availability = self.availability.get_or_init(|| RegionAvailability::new(self.matcher));
         availability.is_available(class, region)
     }
@@ -183,7 +187,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
     /// version is incompatible, or if all regions have the preferred flavor.
     pub(crate) fn list_regional_results(
         &self,
-        class: usize,
+        class: MachineClassId,
         version: usize,
     ) -> Vec<(RegionalResult, Vec<&'t str>)> {
         let version_class = self.matcher.versions()[version].class;
@@ -204,7 +208,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
 
     /// Returns the flavor that a class gets: the one that all regions with a provider image fall back
     /// to, or else the preferred one. There is none if the flavors tie.
-    pub(crate) fn used_flavor(&self, class: usize, version: usize) -> Option<usize> {
+    pub(crate) fn used_flavor(&self, class: MachineClassId, version: usize) -> Option<usize> {
         let mut results = self.list_regional_results(class, version);
         results.retain(|(result, _)| *result != RegionalResult::NoImage);
         if let [(RegionalResult::Fallback(fallback), _)] = results[..] {
@@ -223,7 +227,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
     ) -> Vec<VersionClass<'m, 't>> {
         self.matcher.classify_versions(indices, |version| {
             let mut regional = Vec::new();
-            for class in 0..self.matcher.machine_classes() {
+            for class in self.matcher.machine_class_ids() {
                 let results = self.list_regional_results(class, version);
                 if !results.is_empty() {
                     regional.push((class, results));

@@ -9,7 +9,7 @@ use smallvec::SmallVec;
 use super::RegionalOutcome;
 use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
 use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{
     Artifact, Catalog, EquivalentRegions, InRegions, NoArtifact, RegionalArtifacts,
@@ -42,13 +42,13 @@ enum AnswerKey<'t> {
     /// The provider has no flavors.
     Architecture(&'t str),
     /// No flavor is compatible in some region, for a reason that depends on the class.
-    Class(usize),
+    Class(MachineClassId),
 }
 
 struct CellContent<'t> {
     id: usize,
     /// A machine class that has this answer.
-    class: usize,
+    class: MachineClassId,
     /// Empty if the provider has no flavors.
     selections: Selections,
     /// By class of regions.
@@ -98,13 +98,21 @@ impl<'m, 't> VersionSlice<'m, 't> {
     }
 
     /// `row` holds the capabilities of the class as the provider extension reads them.
-    pub(super) fn cell(&self, class: usize, row: &CapabilityRow<'t>) -> MapCell<'_, 'm, 't> {
-        let answer = self.answers[class].get_or_init(|| self.intern_content(class, row));
+    pub(super) fn cell(
+        &self,
+        class: MachineClassId,
+        row: &CapabilityRow<'t>,
+    ) -> MapCell<'_, 'm, 't> {
+        let answer = self.answers[class.index()].get_or_init(|| self.intern_content(class, row));
         MapCell { slice: self, answer }
     }
 
     /// Builds the content for a class, unless a class with the same key has it already.
-    fn intern_content(&self, class: usize, row: &CapabilityRow<'t>) -> Rc<CellContent<'t>> {
+    fn intern_content(
+        &self,
+        class: MachineClassId,
+        row: &CapabilityRow<'t>,
+    ) -> Rc<CellContent<'t>> {
         let mut shared = self.shared_answers.borrow_mut();
         let id = shared.len();
         let content = shared
@@ -113,7 +121,12 @@ impl<'m, 't> VersionSlice<'m, 't> {
         Rc::clone(content)
     }
 
-    fn build_content(&self, id: usize, class: usize, row: &CapabilityRow<'t>) -> CellContent<'t> {
+    fn build_content(
+        &self,
+        id: usize,
+        class: MachineClassId,
+        row: &CapabilityRow<'t>,
+    ) -> CellContent<'t> {
         let groups = self.candidates.alike().iter();
         let selections: Selections =
             groups.map(|group| self.candidates.select_flavor(group, row)).collect();
@@ -127,7 +140,7 @@ impl<'m, 't> VersionSlice<'m, 't> {
         }
     }
 
-    fn build_key(&self, class: usize, row: &CapabilityRow<'t>) -> AnswerKey<'t> {
+    fn build_key(&self, class: MachineClassId, row: &CapabilityRow<'t>) -> AnswerKey<'t> {
         let machine = self.matcher.representative(class);
         if !self.catalog.is_by_flavor() {
             return AnswerKey::Architecture(find_architecture(machine));
@@ -159,7 +172,7 @@ impl<'m, 't> VersionSlice<'m, 't> {
 
     fn list_outcomes(
         &self,
-        class: usize,
+        class: MachineClassId,
         row: &CapabilityRow<'t>,
         selections: &Selections,
     ) -> Vec<RegionalOutcome> {
@@ -210,7 +223,7 @@ impl<'m, 't> VersionSlice<'m, 't> {
     }
 
     /// Returns one result per region, or a single one if the provider images are global.
-    fn look_up(&self, class: usize) -> Vec<Lookup<'t>> {
+    fn look_up(&self, class: MachineClassId) -> Vec<Lookup<'t>> {
         let catalog = self.catalog;
         let machine = self.matcher.representative(class);
         let count = if catalog.is_regional() { self.regions.len() } else { 1 };

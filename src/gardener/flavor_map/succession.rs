@@ -8,7 +8,9 @@ use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, SelectionOutcome, choose_flavor, traits,
 };
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+use crate::gardener::matching::{
+    IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, PairVerdict,
+};
 
 /// The versions of one image and hardware variant, in ascending order.
 type VersionLine<'m, 't> = Vec<(Version<'t>, &'m IndexedImageVersion<'m, 't>)>;
@@ -188,7 +190,7 @@ pub(crate) fn compare_with_predecessor<'t>(
     matcher: &Matcher<'_, 't>,
     predecessor: &IndexedImageVersion<'_, 't>,
     version: &IndexedImageVersion<'_, 't>,
-) -> Vec<(FlavorTransition, Vec<usize>)> {
+) -> Vec<(FlavorTransition, Vec<MachineClassId>)> {
     let pairing = FlavorPairing::new(matcher, predecessor, version, &[]);
     if pairing.rows == version.flavors && predecessor.architectures == version.architectures {
         return Vec::new();

@@ -5,20 +5,35 @@ use super::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::base::grouping::group_by_key;
 use crate::gardener::capability::CapabilityRow;
 
-/// Machine types with equal effective capabilities, or image versions with equal flavors.
-pub(crate) struct Class<'m, T> {
+/// Identifies the machine types of one matcher that have equal effective capabilities.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MachineClassId(pub(super) usize);
+
+/// Identifies the image versions of one matcher that have equal flavors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct VersionClassId(pub(super) usize);
+
+impl MachineClassId {
+    /// The position in a list that has an entry for each class.
+    pub(crate) fn index(self) -> usize {
+        self.0
+    }
+}
+
+/// The members of a class.
+pub(crate) struct Class<'m, T, Id> {
     /// The `class` of all members. Classes that were split by a further key share it.
-    pub id: usize,
+    pub id: Id,
     pub first: &'m T,
     /// The members, as indices into the matcher's list. Never empty.
     pub indices: Vec<usize>,
     entries: &'m [T],
 }
 
-pub(crate) type MachineClass<'m, 't> = Class<'m, IndexedMachineType<'m, 't>>;
-pub(crate) type VersionClass<'m, 't> = Class<'m, IndexedImageVersion<'m, 't>>;
+pub(crate) type MachineClass<'m, 't> = Class<'m, IndexedMachineType<'m, 't>, MachineClassId>;
+pub(crate) type VersionClass<'m, 't> = Class<'m, IndexedImageVersion<'m, 't>, VersionClassId>;
 
-impl<'m, T> Class<'m, T> {
+impl<'m, T, Id> Class<'m, T, Id> {
     pub(crate) fn members(&self) -> impl Iterator<Item = &'m T> + Clone {
         self.indices.iter().map(|index| &self.entries[*index])
     }
@@ -59,9 +74,9 @@ impl<'a, 't> Matcher<'a, 't> {
         let machines = self.machines();
         let mut members = vec![Vec::new(); self.machine_classes()];
         for (index, machine) in machines.iter().enumerate().filter(|(_, machine)| filter(machine)) {
-            members[machine.class].push(index);
+            members[machine.class.0].push(index);
         }
-        let classes = members.into_iter().enumerate().filter_map(|(id, indices)| {
+        let classes = self.machine_class_ids().zip(members).filter_map(|(id, indices)| {
             Some(Class { id, first: &machines[*indices.first()?], indices, entries: machines })
         });
         classes.collect()
@@ -77,22 +92,26 @@ impl<'a, 't> Matcher<'a, 't> {
         self.version_classes.iter().flat_map(|index| &self.versions[*index].flavors)
     }
 
+    pub(crate) fn machine_class_ids(&self) -> impl Iterator<Item = MachineClassId> + use<> {
+        (0..self.machine_classes()).map(MachineClassId)
+    }
+
     /// Returns the first machine type of a class.
-    pub(crate) fn representative(&self, class: usize) -> &IndexedMachineType<'_, 't> {
-        &self.machines[self.machine_classes[class]]
+    pub(crate) fn representative(&self, class: MachineClassId) -> &IndexedMachineType<'_, 't> {
+        &self.machines[self.machine_classes[class.0]]
     }
 
     /// Returns the usable machine types of some classes, in profile order.
     pub(crate) fn list_usable_members(
         &self,
-        classes: &[usize],
+        classes: &[MachineClassId],
     ) -> Vec<&IndexedMachineType<'_, 't>> {
         let mut is_wanted = vec![false; self.machine_classes()];
         for class in classes {
-            is_wanted[*class] = true;
+            is_wanted[class.0] = true;
         }
         let machines = self.machines().iter();
-        machines.filter(|machine| is_wanted[machine.class] && machine.is_usable()).collect()
+        machines.filter(|machine| is_wanted[machine.class.0] && machine.is_usable()).collect()
     }
 
     /// Returns the names of the machine types at `indices`, in profile order.
@@ -107,11 +126,11 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 }
 
-fn classify<T, K: Ord>(
+fn classify<T, Id: Ord, K: Ord>(
     entries: &[T],
     indices: impl IntoIterator<Item = usize>,
-    mut key: impl FnMut(usize) -> (usize, K),
-) -> Vec<Class<'_, T>> {
+    mut key: impl FnMut(usize) -> (Id, K),
+) -> Vec<Class<'_, T, Id>> {
     let groups = group_by_key(indices.into_iter().map(|index| (key(index), index)));
     groups
         .into_iter()

@@ -3,7 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use super::{IndexedImageVersion, IndexedMachineType, Matcher, count_occurrence, empty_cache};
+use super::{
+    IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, VersionClassId,
+    count_occurrence, empty_cache,
+};
 use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion, MachineType};
 use crate::base::yaml::NodeId;
 use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
@@ -111,7 +114,7 @@ fn index_machine_types<'a, 't>(
         let architecture = architecture::resolve_for_machine_type(machine_type, vocabulary);
         let class = *classes.entry((row.clone(), architecture)).or_insert_with(|| {
             representatives.push(index);
-            representatives.len() - 1
+            MachineClassId(representatives.len() - 1)
         });
         machines.push(IndexedMachineType {
             machine_type,
@@ -146,7 +149,7 @@ fn index_versions<'a, 't>(
                 (flavors.clone(), architectures.clone(), implies_update_type(vocabulary, version));
             let class = *classes.entry(key).or_insert_with(|| {
                 representatives.push(versions.len());
-                representatives.len() - 1
+                VersionClassId(representatives.len() - 1)
             });
             versions.push(IndexedImageVersion {
                 image,

@@ -42,7 +42,7 @@ pub(crate) use bastion::{
     BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, VersionExclusion,
     machine_exclusions, version_exclusion,
 };
-pub(crate) use classes::{MachineClass, VersionClass};
+pub(crate) use classes::{MachineClass, MachineClassId, VersionClass, VersionClassId};
 pub use comparison::ValueOrigins;
 pub(crate) use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak};
 pub(crate) use default_image::default_image_in;
@@ -94,7 +94,7 @@ pub struct IndexedMachineType<'a, 't> {
     /// The architecture, if it can be determined.
     pub architecture: Option<&'t str>,
     /// The equivalence class. Machine types in one class have identical match results.
-    pub class: usize,
+    pub class: MachineClassId,
 }
 
 impl IndexedMachineType<'_, '_> {
@@ -123,7 +123,7 @@ pub struct IndexedImageVersion<'a, 't> {
     pub architectures: Vec<&'t str>,
     /// The equivalence class. Versions in one class have the same flavors in the same order, or the
     /// same architectures in the legacy format.
-    pub class: usize,
+    pub class: VersionClassId,
 }
 
 impl IndexedImageVersion<'_, '_> {
@@ -328,13 +328,17 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Matches a machine type class against a version class.
     #[must_use]
-    pub(crate) fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
-        &self.results[version].get_or_init(|| self.compute_results(version))[machine]
+    pub(crate) fn answer_of_classes(
+        &self,
+        machine: MachineClassId,
+        version: VersionClassId,
+    ) -> &PairCompatibility {
+        &self.results[version.0].get_or_init(|| self.compute_results(version))[machine.0]
     }
 
     /// Matches every machine type class against a version class.
-    fn compute_results(&self, version_class: usize) -> Vec<PairCompatibility> {
-        let version = &self.versions[self.version_classes[version_class]];
+    fn compute_results(&self, version_class: VersionClassId) -> Vec<PairCompatibility> {
+        let version = &self.versions[self.version_classes[version_class.0]];
         let mut results = Vec::with_capacity(self.machine_classes.len());
         for &index in &self.machine_classes {
             let machine = &self.machines[index];
@@ -355,19 +359,19 @@ impl<'a, 't> Matcher<'a, 't> {
         let Some(cached) = self.worker_results.get(demand.number()) else {
             return self.answer_of_classes(machine.class, version.class);
         };
-        let results =
-            cached[version.class].get_or_init(|| self.compute_pool_results(version.class, demand));
-        &results[machine.class]
+        let results = cached[version.class.0]
+            .get_or_init(|| self.compute_pool_results(version.class, demand));
+        &results[machine.class.0]
     }
 
     /// Like [`Self::compute_results`], with each machine type narrowed to a pool's requirements.
     fn compute_pool_results(
         &self,
-        version_class: usize,
+        version_class: VersionClassId,
         demand: WorkerRequirements,
     ) -> Vec<PairCompatibility> {
         let required = self.layout.machine_row(&demand.capabilities());
-        let version = &self.versions[self.version_classes[version_class]];
+        let version = &self.versions[self.version_classes[version_class.0]];
         let mut results = Vec::with_capacity(self.machine_classes.len());
         for &index in &self.machine_classes {
             let machine = &self.machines[index];

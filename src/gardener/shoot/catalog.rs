@@ -15,7 +15,9 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+use crate::gardener::matching::{
+    IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, PairVerdict,
+};
 use crate::gardener::provider::lookup::Catalog;
 
 /// Lookup tables for an effective profile at a given time. The first of duplicate names wins.
@@ -38,7 +40,7 @@ pub struct ProfileCatalog<'a> {
     active: Vec<&'a ExpirableVersion<'a>>,
     boot_index: OnceLock<BootIndex>,
     /// Whether a pool may be unbootable, by machine type class, hardware group and version.
-    boot_conflicts: Memo<(usize, usize, usize), bool>,
+    boot_conflicts: Memo<(MachineClassId, usize, usize), bool>,
     /// The index of `providerConfig`, if the caller has built one.
     pub(crate) provider_images: Option<&'a Catalog<'a, 'a>>,
 }

@@ -44,7 +44,7 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
     let capabilities: Vec<usize> =
         (0..count).filter(|index| layout.name(*index) != ARCHITECTURE).collect();
     let list_values = |row: &TableRow<'t>| -> Vec<ValueLists<'t>> {
-        let members: BTreeSet<usize> = row.names.iter().map(|name| classes[name]).collect();
+        let members: BTreeSet<_> = row.names.iter().map(|name| classes[name]).collect();
         let rows = members.iter().map(|class| &matcher.representative(*class).row);
         (0..count)
             .map(|index| rows.clone().map(|row| layout.values(row, index)).collect())

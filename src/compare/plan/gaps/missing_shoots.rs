@@ -59,9 +59,9 @@ pub(crate) fn add_potential_risks(
 }
 
 /// Whether `change` is the loss of an upgrade path for the machine types that a release lacks.
-fn ends_upgrade_path(release: &ReleaseImpact<'_>, change: &Impact<'_>) -> bool {
+fn ends_upgrade_path(release: &ReleaseImpact<'_>, impact: &Impact<'_>) -> bool {
     release.is_unmapped()
-        && change.missing_upgrade_path().is_some()
-        && change.images.iter().any(|(image, _)| *image == release.effect.image)
-        && change.machine_types.iter().all(|name| release.machine_types.contains(name))
+        && impact.missing_upgrade_path().is_some()
+        && impact.images.iter().any(|(image, _)| *image == release.effect.image)
+        && impact.machine_types.iter().all(|name| release.machine_types.contains(name))
 }

@@ -44,9 +44,9 @@ pub(crate) fn find_unchecked_configs<'a>(
         .collect()
 }
 
-fn needs_provider_image(change: &Impact<'_>) -> bool {
+fn needs_provider_image(impact: &Impact<'_>) -> bool {
     use ImpactEntryKind::{ImageVersion, Region};
-    change.kind() == ImpactKind::Added && matches!(change.list(), Some(ImageVersion | Region))
+    impact.kind() == ImpactKind::Added && matches!(impact.list(), Some(ImageVersion | Region))
 }
 
 fn has_provider_config(profile: &DecodedObject<'_>) -> bool {

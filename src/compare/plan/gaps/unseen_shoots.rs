@@ -15,13 +15,12 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind, find_potential_risk};
-use crate::compare::plan::LossOwner;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{
     ComparedRevisions, ObjectPair, removes_entries, removes_offered_entries,
 };
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::compare::plan::{ChangeState, ChangedObject};
+use crate::compare::plan::{ChangeState, ChangedObject, LossOwner};
 use crate::gardener::maintenance::Strategy;
 
 const MAX_LISTED: usize = 3;
@@ -164,16 +163,16 @@ pub(crate) fn report_partial_fleet(
 
 /// Whether a change is a risk to any Shoot that uses its entry. The policy decides whether a forced
 /// upgrade has enough notice.
-fn may_harm_users(change: &Impact<'_>) -> bool {
-    match change.kind() {
+fn may_harm_users(impact: &Impact<'_>) -> bool {
+    match impact.kind() {
         ImpactKind::Impossible
         | ImpactKind::NoArtifact
         | ImpactKind::Incompatible
         | ImpactKind::Removed
         | ImpactKind::Flavor
         | ImpactKind::Artifact => true,
-        ImpactKind::Changed => change.list() != Some(ImpactEntryKind::Limit),
-        _ => find_potential_risk(change)
+        ImpactKind::Changed => impact.list() != Some(ImpactEntryKind::Limit),
+        _ => find_potential_risk(impact)
             .is_some_and(|risk| risk.kind != RiskKind::ForcedUpgrade || risk.date.is_none()),
     }
 }
@@ -211,11 +210,11 @@ pub(crate) fn list_users<'a>(
 
 /// Says that pools would not keep the image of their version. Where the provider images are known,
 /// another flavor matters only through them.
-fn describe_replaced_images(changes: &[&Impact<'_>], has_provider_images: bool) -> Option<String> {
-    let is_replaced = changes.iter().any(|change| match change.kind() {
-        _ if change.is_repair => false,
+fn describe_replaced_images(impacts: &[&Impact<'_>], has_provider_images: bool) -> Option<String> {
+    let is_replaced = impacts.iter().any(|impact| match impact.kind() {
+        _ if impact.is_repair => false,
         ImpactKind::NoArtifact | ImpactKind::Incompatible => true,
-        ImpactKind::Artifact => change.moves().iter().any(|moved| moved.before.is_some()),
+        ImpactKind::Artifact => impact.moves().iter().any(|moved| moved.before.is_some()),
         ImpactKind::Flavor => !has_provider_images,
         _ => false,
     });

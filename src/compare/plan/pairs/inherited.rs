@@ -101,9 +101,9 @@ impl ChildEntries<'_> {
     }
 
     /// Whether an impact involves one of these entries.
-    fn is_involved_in(&self, change: &Impact<'_>) -> bool {
+    fn is_involved_in(&self, impact: &Impact<'_>) -> bool {
         // No wildcard, so that a new kind has to be classified here.
-        let is_about_combinations = match change.kind() {
+        let is_about_combinations = match impact.kind() {
             ImpactKind::Incompatible
             | ImpactKind::Compatible
             | ImpactKind::NoArtifact
@@ -126,7 +126,7 @@ impl ChildEntries<'_> {
             _ => self.versions.contains(&(image, version)),
         };
         is_about_combinations
-            && (change.machine_types.iter().any(has_type) || change.images.iter().any(has_image))
+            && (impact.machine_types.iter().any(has_type) || impact.images.iter().any(has_image))
     }
 }
 

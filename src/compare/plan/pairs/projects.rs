@@ -97,11 +97,11 @@ fn list_machine_types<'a>(children: &[Child<'a>]) -> Vec<(String, Vec<&'a str>)>
 }
 
 fn list_claims<'a>(
-    changes: &[Impact<'_>],
+    impacts: &[Impact<'_>],
     children: &[Child<'a>],
     snapshot: &'a Snapshot<'a>,
 ) -> Vec<ImplicitClaim> {
-    let widened: BTreeSet<&str> = changes.iter().flat_map(list_widened_capabilities).collect();
+    let widened: BTreeSet<&str> = impacts.iter().flat_map(list_widened_capabilities).collect();
     if widened.is_empty() {
         return Vec::new();
     }
@@ -127,8 +127,8 @@ fn list_claims<'a>(
 }
 
 /// Returns the capabilities that are new or gain a value. The API server derives the architecture.
-fn list_widened_capabilities<'c>(change: &'c Impact<'_>) -> Vec<&'c str> {
-    let definitions = Revisions::new(&change.before, &change.after).map(|value| match value {
+fn list_widened_capabilities<'c>(impact: &'c Impact<'_>) -> Vec<&'c str> {
+    let definitions = Revisions::new(&impact.before, &impact.after).map(|value| match value {
         Some(ChangeValue::Capabilities(definitions)) => &definitions[..],
         _ => &[],
     });

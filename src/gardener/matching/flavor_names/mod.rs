@@ -41,7 +41,7 @@ impl<'t> Matcher<'_, 't> {
     /// Returns the name of a version's flavor.
     pub(crate) fn flavor_name(&self, version: &IndexedImageVersion<'_, '_>, index: usize) -> &str {
         let names = self.flavor_names();
-        &names.flavors[names.by_class[version.class][index]].name
+        &names.flavors[names.by_class[version.class.0][index]].name
     }
 
     /// Names a flavor as it is written, whether or not a version of the profile has it.
@@ -142,7 +142,7 @@ impl FlavorNames {
             by_class.push(indices);
         }
         for (index, version) in matcher.versions.iter().enumerate() {
-            for &flavor in &by_class[version.class] {
+            for &flavor in &by_class[version.class.0] {
                 tree.versions[flavor].push(index);
             }
         }

@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
 use crate::base::source::Span;
-use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
 use crate::gardener::provider::config::ProviderFlavor;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 use crate::gardener::provider::lookup::references::list_references;
@@ -27,7 +27,7 @@ const NAMED: usize = 3;
 
 /// Versions of one image without a provider image in the same regions, for the same machine types
 /// and cause.
-type MissingImageGroup<'a> = (usize, Vec<&'a str>, Vec<usize>, LookupFailureKind);
+type MissingImageGroup<'a> = (usize, Vec<&'a str>, Vec<MachineClassId>, LookupFailureKind);
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if view.undecodable.is_some() || view.provided.part.is_none() && view.parent.is_none() {
@@ -111,7 +111,7 @@ fn retain_expected_regions(
 pub(super) fn is_reported<'a>(
     view: &ProviderConfigView<'a>,
     version: &IndexedImageVersion<'_, 'a>,
-    class: usize,
+    class: MachineClassId,
     regions: &[&str],
 ) -> bool {
     if !view.settings.choice.shows(RULE.name, view.item.file)
@@ -175,7 +175,7 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
 fn report<'a>(
     view: &ProviderConfigView<'a>,
     regions: &[&str],
-    classes: &[usize],
+    classes: &[MachineClassId],
     cause: LookupFailureKind,
     versions: &[&IndexedImageVersion<'_, 'a>],
 ) -> FindingBuilder {
@@ -248,7 +248,7 @@ fn report<'a>(
 fn find_preferred_flavor<'a>(
     view: &ProviderConfigView<'a>,
     version: &IndexedImageVersion<'_, 'a>,
-    classes: &[usize],
+    classes: &[MachineClassId],
 ) -> Option<&'a ProviderFlavor<'a>> {
     let class = *classes.iter().min()?;
     let (preferred, _) = view.matcher.answer_of_classes(class, version.class).selected.parts();

@@ -4,7 +4,7 @@ use crate::base::message::Message;
 use crate::base::short_strings::strings_equal;
 use crate::gardener::flavor_map::RegionalResult;
 use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
 use crate::gardener::provider::config::ProviderVersion;
 use crate::linter::rules::provider::{COMPARISONS, names, region_gaps};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -25,7 +25,7 @@ const NAMED: usize = 3;
 #[derive(Default)]
 struct FallbackUsers<'a> {
     regions: BTreeSet<&'a str>,
-    classes: Vec<usize>,
+    classes: Vec<MachineClassId>,
 }
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {

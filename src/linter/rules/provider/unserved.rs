@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use crate::gardener::flavor_map::{FlavorMap, MapCell};
-use crate::gardener::matching::{MachineClass, PairVerdict};
+use crate::gardener::matching::{MachineClass, MachineClassId, PairVerdict};
 use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
 use crate::linter::rules::ProviderConfigView;
 use crate::linter::rules::provider::COMPARISONS;
@@ -21,7 +21,8 @@ pub(super) enum LookupFailureKind {
 }
 
 /// The affected machine classes, by regions and cause.
-pub(super) type FailedLookups<'a> = BTreeMap<(Vec<&'a str>, LookupFailureKind), Vec<usize>>;
+pub(super) type FailedLookups<'a> =
+    BTreeMap<(Vec<&'a str>, LookupFailureKind), Vec<MachineClassId>>;
 
 /// Looks up the provider images of one version after another, within a comparison budget.
 pub(super) struct LookupChecker<'c, 'a> {
@@ -68,7 +69,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
 
     fn list_failures(
         &self,
-        class: usize,
+        class: MachineClassId,
         version: usize,
     ) -> Vec<(Vec<&'a str>, LookupFailureKind)> {
         let is_by_flavor = self.catalog.is_by_flavor();

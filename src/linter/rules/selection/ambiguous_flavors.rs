@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
 use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
@@ -26,8 +26,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
-    let mut ambiguities: BTreeMap<(Vec<&CapabilityRow<'_>>, Vec<usize>), AmbiguousVersions<'_>> =
-        BTreeMap::new();
+    let mut ambiguities: BTreeMap<
+        (Vec<&CapabilityRow<'_>>, Vec<MachineClassId>),
+        AmbiguousVersions<'_>,
+    > = BTreeMap::new();
     for class in classes.versions() {
         for (group, machines) in ties::selected_ties(&classes, class) {
             if !group.iter().all(|flavor| classes.is_valid_flavor(class.first, *flavor)) {

@@ -207,7 +207,7 @@ fn find_working_machine_type<'a>(
     matcher: &'a Matcher<'a, 'a>,
 ) -> Option<&'a str> {
     // Building the map decodes `providerConfig`, so do that only if there is a version to ask about.
-    (0..matcher.machine_classes()).find_map(|class| {
+    matcher.machine_class_ids().find_map(|class| {
         find_bastion_version(matcher, matcher.representative(class), view.settings.now)
     })?;
     with_flavor_map(view, matcher, |map| {

@@ -8,7 +8,9 @@ use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{
     ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome, declared_values,
 };
-use crate::gardener::matching::{self, IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::matching::{
+    self, IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher,
+};
 use crate::linter::rules::{FindingBuilder, ProfileView};
 
 /// The budget of capability comparisons, after which the remaining version classes are skipped.
@@ -115,7 +117,10 @@ impl<'a> ProfileClasses<'a> {
     }
 
     /// The usable machine types of these classes, in the order of their definitions.
-    pub(super) fn machines_of(&self, classes: &[usize]) -> Vec<&'a IndexedMachineType<'a, 'a>> {
+    pub(super) fn machines_of(
+        &self,
+        classes: &[MachineClassId],
+    ) -> Vec<&'a IndexedMachineType<'a, 'a>> {
         let mut machines = self.matcher.list_usable_members(classes);
         machines.stable_sort_by_key(|machine| machine.machine_type.at);
         machines

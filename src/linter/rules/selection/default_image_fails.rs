@@ -7,7 +7,7 @@ use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
-    PairVerdict, default_image,
+    MachineClassId, PairVerdict, default_image,
 };
 use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
@@ -49,7 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !classes.are_complete() || !has_known_architectures(view) || !is_readable(view) {
         return;
     }
-    let mut failures: BTreeMap<(usize, DefaultingFailure), Vec<usize>> = BTreeMap::new();
+    let mut failures: BTreeMap<(usize, DefaultingFailure), Vec<MachineClassId>> = BTreeMap::new();
     for class in classes.machines().iter().take(MAX_PAIRS / matcher.versions().len().max(1)) {
         let compatible =
             |version: &IndexedImageVersion<'_, '_>| matcher.is_compatible(class.first, version);

@@ -45,7 +45,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for (_, group) in group_by_key(mismatches) {
-        let machine_classes: Vec<usize> = group.iter().map(|(_, id)| *id).collect();
+        let machine_classes: Vec<_> = group.iter().map(|(_, id)| *id).collect();
         reporter.report(report(&classes, &group[0].0, &classes.machines_of(&machine_classes)));
     }
 }

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Span;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId};
 use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
@@ -34,7 +34,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .any(|version| classify_version(view, version) == Classification::Supported)
         })
         .collect();
-    let mut groups: BTreeMap<Vec<usize>, Vec<usize>> = BTreeMap::new();
+    let mut groups: BTreeMap<Vec<usize>, Vec<MachineClassId>> = BTreeMap::new();
     for machine in classes.machines() {
         let compatible = classes.versions().iter().enumerate();
         let compatible = compatible.filter(|(_, version)| classes.are_compatible(machine, version));

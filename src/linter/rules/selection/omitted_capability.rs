@@ -133,7 +133,7 @@ fn list_omissions(matcher: &Matcher<'_, '_>) -> Vec<(usize, usize)> {
     let unrestricted = layout.machine_row(&Vec::new());
     let mut is_set = vec![false; layout.capabilities()];
     let mut is_used = is_set.clone();
-    for class in 0..matcher.machine_classes() {
+    for class in matcher.machine_class_ids() {
         for capability in layout.differing(&matcher.representative(class).row, &unrestricted) {
             is_set[capability] = layout.name(capability) != ARCHITECTURE;
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::source::Span;
 use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
 use crate::linter::rules::{FindingBuilder, ProfileView};
 
 use super::classes::{ProfileClasses, VersionClass};
@@ -23,8 +23,8 @@ pub(super) fn identical_flavors(version: &IndexedImageVersion<'_, '_>) -> Vec<Ve
 pub(super) fn selected_ties<'a>(
     classes: &ProfileClasses<'a>,
     version: &VersionClass<'a>,
-) -> BTreeMap<&'a [usize], Vec<usize>> {
-    let mut groups: BTreeMap<&[usize], Vec<usize>> = BTreeMap::new();
+) -> BTreeMap<&'a [usize], Vec<MachineClassId>> {
+    let mut groups: BTreeMap<&[usize], Vec<MachineClassId>> = BTreeMap::new();
     for machine in classes.machines() {
         if let SelectionOutcome::Ambiguous(group) = classes.selected(machine, version) {
             groups.entry(group).or_default().push(machine.id);

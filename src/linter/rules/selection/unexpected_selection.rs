@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{Bit, CapabilityRow};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId};
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::classes::{MachineClass, ProfileClasses, VersionClass};
@@ -33,9 +33,9 @@ pub(super) fn group_selections<'a>(
     classes: &ProfileClasses<'a>,
     compare: impl Fn(&MachineClass<'a>, &VersionClass<'a>) -> Option<(usize, usize)>,
 ) -> Vec<SelectionGroup<'a>> {
-    let mut groups: BTreeMap<(FlavorPair<'a>, Vec<usize>), Vec<_>> = BTreeMap::new();
+    let mut groups: BTreeMap<(FlavorPair<'a>, Vec<MachineClassId>), Vec<_>> = BTreeMap::new();
     for class in classes.versions() {
-        let mut pairs: BTreeMap<(usize, usize), Vec<usize>> = BTreeMap::new();
+        let mut pairs: BTreeMap<(usize, usize), Vec<MachineClassId>> = BTreeMap::new();
         for machine in classes.machines() {
             if let Some(pair) = compare(machine, class) {
                 pairs.entry(pair).or_default().push(machine.id);

@@ -7,36 +7,36 @@ use crate::analysis::messages::{join_truncated, pluralize};
 use crate::compare::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind};
 
 /// Whether a change to a profile makes types available or unavailable in a zone.
-pub(super) fn changes_availability(change: &Impact<'_>) -> bool {
-    change.list() == Some(ImpactEntryKind::Zone)
-        && (change.kind() == ImpactKind::Changed || is_withdrawal(change))
+pub(super) fn changes_availability(impact: &Impact<'_>) -> bool {
+    impact.list() == Some(ImpactEntryKind::Zone)
+        && (impact.kind() == ImpactKind::Changed || is_withdrawal(impact))
 }
 
-fn is_withdrawal(change: &Impact<'_>) -> bool {
-    change.causes.first() == Some(&ImpactCause::UnavailableInZone)
+fn is_withdrawal(impact: &Impact<'_>) -> bool {
+    impact.causes.first() == Some(&ImpactCause::UnavailableInZone)
 }
 
 /// Returns `now available in 36 zones of 12 regions: m7i.large`, and the same for withdrawn types.
-pub(super) fn describe_availability(changes: &[&Impact<'_>]) -> String {
+pub(super) fn describe_availability(impacts: &[&Impact<'_>]) -> String {
     let (withdrawn, added): (Vec<_>, Vec<_>) =
-        changes.iter().copied().partition(|change| is_withdrawal(change));
+        impacts.iter().copied().partition(|impact| is_withdrawal(impact));
     let clauses: Vec<String> = [("no longer available", withdrawn), ("now available", added)]
         .into_iter()
-        .filter(|(_, changes)| !changes.is_empty())
-        .map(|(state, changes)| format!("{state} in {}", describe_scope(&changes)))
+        .filter(|(_, impacts)| !impacts.is_empty())
+        .map(|(state, impacts)| format!("{state} in {}", describe_scope(&impacts)))
         .collect();
     clauses.join("; ")
 }
 
-fn describe_scope(changes: &[&Impact<'_>]) -> String {
-    let entries = changes.iter().filter_map(|change| change.entry.as_ref());
+fn describe_scope(impacts: &[&Impact<'_>]) -> String {
+    let entries = impacts.iter().filter_map(|impact| impact.entry.as_ref());
     let zones = BTreeSet::from_iter(entries.map(|entry| (entry.of, &*entry.name)));
     let regions = BTreeSet::from_iter(zones.iter().map(|(region, _)| *region));
     let types = BTreeSet::from_iter(
-        changes.iter().flat_map(|change| change.machine_types.iter().chain(&change.volume_types)),
+        impacts.iter().flat_map(|impact| impact.machine_types.iter().chain(&impact.volume_types)),
     );
     let pairs: usize =
-        changes.iter().map(|change| change.machine_types.len() + change.volume_types.len()).sum();
+        impacts.iter().map(|impact| impact.machine_types.len() + impact.volume_types.len()).sum();
     let qualifier = if pairs < types.len() * zones.len() { "some of " } else { "" };
     let zones = match zones.first() {
         Some((_, zone)) if zones.len() == 1 => format!("zone {zone}"),

@@ -30,10 +30,10 @@ pub(crate) fn describe_flavor_effect(effect: &FlavorEffect) -> Option<String> {
 }
 
 /// Returns `amd64 uefi → amd64 bios`.
-pub(super) fn describe_flavor_transition(change: &Impact<'_>) -> String {
-    match change.flavor.as_ref().and_then(FlavorEffect::flavor_names) {
+pub(super) fn describe_flavor_transition(impact: &Impact<'_>) -> String {
+    match impact.flavor.as_ref().and_then(FlavorEffect::flavor_names) {
         Some(names) => format_transition(Some(&names.old), Some(&names.new)),
-        None => value_transition(change),
+        None => value_transition(impact),
     }
 }
 

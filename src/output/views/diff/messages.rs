@@ -220,8 +220,8 @@ pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> 
 }
 
 /// Returns the old and the new value of a change.
-pub(super) fn value_transition(change: &Impact<'_>) -> String {
-    format_transition(change.before.as_ref(), change.after.as_ref())
+pub(super) fn value_transition(impact: &Impact<'_>) -> String {
+    format_transition(impact.before.as_ref(), impact.after.as_ref())
 }
 
 /// Returns each Shoot with its pools. An ambiguous name is followed by its file.

@@ -32,14 +32,14 @@ pub(super) fn describe_owners(
 /// Lists the projects for which the new dates in `changes` do not apply.
 pub(super) fn describe_overrides(
     projects: &ProjectEffects<'_>,
-    changes: &[&Impact<'_>],
+    impacts: &[&Impact<'_>],
     expand: bool,
 ) -> Option<String> {
-    let edits = changes.iter().filter(|change| change.kind() == ImpactKind::Classification);
+    let edits = impacts.iter().filter(|impact| impact.kind() == ImpactKind::Classification);
     let mut parts = Vec::new();
-    for entry in edits.filter_map(|change| change.entry.as_ref()) {
+    for entry in edits.filter_map(|impact| impact.entry.as_ref()) {
         let image = if entry.list == ImpactEntryKind::ImageVersion { entry.of } else { "" };
-        let version = if changes.len() > 1 { format!("{} ", entry.name) } else { String::new() };
+        let version = if impacts.len() > 1 { format!("{} ", entry.name) } else { String::new() };
         for expiration in projects.overrides.get(&(image, &*entry.name)).into_iter().flatten() {
             parts.push(format!(
                 "{version}expires {} in {}",
@@ -54,11 +54,11 @@ pub(super) fn describe_overrides(
 /// Lists the entries of projects that claim every value of the capabilities that `change` widens.
 pub(super) fn describe_claims(
     projects: &ProjectEffects<'_>,
-    change: &Impact<'_>,
+    impact: &Impact<'_>,
     expand: bool,
 ) -> Option<String> {
-    if !matches!(change.kind(), ImpactKind::Vocabulary | ImpactKind::Format)
-        || change.is_reordering()
+    if !matches!(impact.kind(), ImpactKind::Vocabulary | ImpactKind::Format)
+        || impact.is_reordering()
     {
         return None;
     }

@@ -111,9 +111,9 @@ fn list_failing_objects(context: ReportContext<'_>) -> HashSet<&Subject> {
 }
 
 /// Whether a change follows from matching machine types with images, rather than being an edit.
-fn is_consequence(change: &Impact<'_>) -> bool {
+fn is_consequence(impact: &Impact<'_>) -> bool {
     matches!(
-        change.kind(),
+        impact.kind(),
         ImpactKind::Compatible
             | ImpactKind::Incompatible
             | ImpactKind::Flavor
@@ -134,39 +134,39 @@ fn count_edits(object: &ChangedObject<'_>) -> usize {
 
 /// Whether the timeline or a parent profile states a change, or it only names the provider image
 /// that a Shoot's edit, or another flavor, selects, or only the notation of a flavor differs.
-fn is_detail(context: ReportContext<'_>, object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
-    match change.kind() {
+fn is_detail(context: ReportContext<'_>, object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
+    match impact.kind() {
         ImpactKind::Maintenance => {
-            matches!(change.after, Some(ChangeValue::Target(_))) && change.missing().is_none()
+            matches!(impact.after, Some(ChangeValue::Target(_))) && impact.missing().is_none()
         }
-        ImpactKind::Flavor => matches!(change.flavor, Some(FlavorEffect::Relabeled(_))),
+        ImpactKind::Flavor => matches!(impact.flavor, Some(FlavorEffect::Relabeled(_))),
         ImpactKind::Artifact => {
             let causes = object.impacts.iter().filter(|other| {
                 other.kind() == ImpactKind::Flavor
                     && !matches!(other.flavor, Some(FlavorEffect::Relabeled(_)))
-                    && other.overlaps(change)
+                    && other.overlaps(impact)
             });
             let versions: HashSet<_> = causes.flat_map(|other| &other.images).collect();
-            object.is_shoot() || change.images.iter().all(|image| versions.contains(image))
+            object.is_shoot() || impact.images.iter().all(|image| versions.contains(image))
         }
         ImpactKind::Default if object.state == ChangeState::Same => {
             let objects = context.assessment.comparison.objects.iter();
             let parents = objects.take_while(|parent| parent.state != ChangeState::Same);
             let mut changes = parents.flat_map(|parent| &parent.impacts);
-            changes.any(|other| other.kind() == ImpactKind::Default && other.after == change.after)
+            changes.any(|other| other.kind() == ImpactKind::Default && other.after == impact.after)
         }
         _ => false,
     }
 }
 
 /// Whether the default version of an image changes exactly as the default image does.
-fn repeats_default_image(object: &ChangedObject<'_>, change: &Impact<'_>) -> bool {
+fn repeats_default_image(object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
     let is_same = |other: &Impact<'_>| {
         (other.kind(), other.images.is_empty()) == (ImpactKind::Default, true)
-            && (&other.before, &other.after) == (&change.before, &change.after)
-            && other.machine_types == change.machine_types
+            && (&other.before, &other.after) == (&impact.before, &impact.after)
+            && other.machine_types == impact.machine_types
     };
-    !change.images.is_empty() && object.impacts.iter().any(is_same)
+    !impact.images.is_empty() && object.impacts.iter().any(is_same)
 }
 
 /// Describes one change, or several siblings.
@@ -174,26 +174,26 @@ pub(super) fn describe_changes<'a>(
     context: ReportContext<'a>,
     category: Category,
     object: &'a ChangedObject<'a>,
-    changes: &[&'a Impact<'a>],
+    impacts: &[&'a Impact<'a>],
 ) -> ReportEntry {
-    let combined = CombinedChange::new(changes);
+    let combined = CombinedChange::new(impacts);
     let description = ChangeDescription::new(object, &combined, context.expand);
-    let change = &combined.change;
+    let impact = &combined.change;
     let title = messages::object_title(object, context.sources);
     let mut entry = ReportEntry {
-        location: context.location(change.new.or(change.old)),
-        edits: changes.iter().map(|change| EditKey::for_change(object, change)).collect(),
+        location: context.location(impact.new.or(impact.old)),
+        edits: impacts.iter().map(|impact| EditKey::for_change(object, impact)).collect(),
         subject: EntrySubject::if_unique(object),
         ..ReportEntry::new(category, title, description.text())
     };
-    if change.kind() == ImpactKind::Added
-        && let Some(flavors) = change.flavor.as_ref().and_then(describe_flavor_effect)
+    if impact.kind() == ImpactKind::Added
+        && let Some(flavors) = impact.flavor.as_ref().and_then(describe_flavor_effect)
     {
         entry.merged_text = Some(entry.text.clone());
         entry.text += &format!(", {flavors}");
     }
     if category == Category::Routine {
-        entry.marker = match change.kind() {
+        entry.marker = match impact.kind() {
             ImpactKind::Added | ImpactKind::Compatible => EntryMarker::Added,
             ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => {
                 EntryMarker::Removed
@@ -203,12 +203,12 @@ pub(super) fn describe_changes<'a>(
     }
     entry.add_detail("effect", description.effect());
     let projects = &object.projects;
-    entry.add_detail("projects", describe_claims(projects, change, context.expand));
-    entry.add_detail("overrides", describe_overrides(projects, changes, context.expand));
-    if let Some(FlavorEffect::Incompatible(reason)) = &change.flavor {
+    entry.add_detail("projects", describe_claims(projects, impact, context.expand));
+    entry.add_detail("overrides", describe_overrides(projects, impacts, context.expand));
+    if let Some(FlavorEffect::Incompatible(reason)) = &impact.flavor {
         entry.add_detail("reason", reason.clone());
     }
-    if change.is_repair {
+    if impact.is_repair {
         entry.add_detail("repair", Some("the previous image does not boot on them".to_owned()));
     }
     // The edit that moves a default is usually the entry above it.
@@ -218,7 +218,7 @@ pub(super) fn describe_changes<'a>(
     };
     if category == Category::Routine
         && !context.expand
-        && change.kind() == ImpactKind::Default
+        && impact.kind() == ImpactKind::Default
         && object.impacts.iter().any(is_version_edit)
     {
         entry.location.clear();
@@ -227,13 +227,13 @@ pub(super) fn describe_changes<'a>(
     }
     if !object.is_shoot() && !object.is_removed_in_use() {
         let risks = &context.assessment.risks;
-        let lists: Vec<Vec<_>> = changes
+        let lists: Vec<Vec<_>> = impacts
             .iter()
-            .map(|change| {
+            .map(|impact| {
                 let is_listed = |pool: &_| {
-                    category != Category::Routine || risks.is_routine(object, change, pool)
+                    category != Category::Routine || risks.is_routine(object, impact, pool)
                 };
-                change.pools.iter().copied().filter(is_listed).collect()
+                impact.pools.iter().copied().filter(is_listed).collect()
             })
             .collect();
         let pools = unite_pools(lists.iter().map(Vec::as_slice));

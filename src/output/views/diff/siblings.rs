@@ -36,41 +36,41 @@ pub(super) struct SiblingKey<'a> {
 
 impl<'a> SiblingKey<'a> {
     /// Returns `None` if the description of a change to a profile cannot stand for several.
-    pub(crate) fn new(change: &'a Impact<'a>) -> Option<Self> {
-        let before = match change.kind() {
+    pub(crate) fn new(impact: &'a Impact<'a>) -> Option<Self> {
+        let before = match impact.kind() {
             // The new outcome of maintenance is what matters.
-            ImpactKind::Maintenance if change.after.is_some() => None,
+            ImpactKind::Maintenance if impact.after.is_some() => None,
             ImpactKind::Maintenance
             | ImpactKind::Added
             | ImpactKind::Removed
-            | ImpactKind::Classification => change.before.as_ref(),
+            | ImpactKind::Classification => impact.before.as_ref(),
             ImpactKind::NoArtifact | ImpactKind::Artifact => None,
-            _ if change.is_removed() => None,
-            ImpactKind::Changed if change.property.is_some() => None,
+            _ if impact.is_removed() => None,
+            ImpactKind::Changed if impact.property.is_some() => None,
             _ => return None,
         };
         // Each entry can get its own value.
-        let is_property = change.kind() == ImpactKind::Changed;
-        let (list, scope) = match &change.entry {
+        let is_property = impact.kind() == ImpactKind::Changed;
+        let (list, scope) = match &impact.entry {
             Some(entry) => ((entry.list, entry.of), Default::default()),
-            None if change.moves().is_empty() => return None,
+            None if impact.moves().is_empty() => return None,
             None => (
                 (ImpactEntryKind::ImageVersion, ""),
-                [&change.machine_types, &change.regions]
+                [&impact.machine_types, &impact.regions]
                     .map(|names| names.iter().copied().collect()),
             ),
         };
         Some(Self {
-            kind: change.kind(),
+            kind: impact.kind(),
             list,
-            values: Revisions::new(before, if is_property { None } else { change.after.as_ref() }),
-            property: if is_property { change.property } else { None },
-            cause: change.causes.first().copied(),
-            rejection_scope: change.rejection_scope(),
-            missing: change.missing().map(|missing| missing.why.code()),
+            values: Revisions::new(before, if is_property { None } else { impact.after.as_ref() }),
+            property: if is_property { impact.property } else { None },
+            cause: impact.causes.first().copied(),
+            rejection_scope: impact.rejection_scope(),
+            missing: impact.missing().map(|missing| missing.why.code()),
             // A classification reads the same whether or not Shoots use the version.
-            is_used: !change.pools.is_empty() && change.kind() != ImpactKind::Classification,
-            flavor: change.flavor.as_ref(),
+            is_used: !impact.pools.is_empty() && impact.kind() != ImpactKind::Classification,
+            flavor: impact.flavor.as_ref(),
             scope,
         })
     }

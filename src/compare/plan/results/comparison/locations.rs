@@ -113,10 +113,10 @@ fn locate_details(object: &mut ChangedObject<'_>, reach: Reach, map: &SourceMap<
 }
 
 /// The fields that stand for a change if several of its entry are edited, most likely first.
-fn list_causing_fields(change: &Impact<'_>) -> &'static [&'static str] {
+fn list_causing_fields(impact: &Impact<'_>) -> &'static [&'static str] {
     let expiration = |value: &Option<ChangeValue>| value.as_ref()?.expiration();
-    match change.kind() {
-        _ if expiration(&change.before) != expiration(&change.after) => EXPIRATION_FIELDS,
+    match impact.kind() {
+        _ if expiration(&impact.before) != expiration(&impact.after) => EXPIRATION_FIELDS,
         ImpactKind::Classification | ImpactKind::Default => CLASSIFICATION_FIELDS,
         ImpactKind::Maintenance | ImpactKind::Stuck => EXPIRATION_FIELDS,
         _ => &[],

@@ -13,7 +13,7 @@ use crate::base::sort::StableSort as _;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::flavor_map::families::{Families, MachineResult};
 use crate::gardener::hardware::{Authority, HardwareIndex};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
 use crate::gardener::node_setup::{BootDisk, NodeField};
 use crate::linter::rules::FindingBuilder;
 use relatives::{Relation, Relatives};
@@ -33,7 +33,7 @@ rule! {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Situation<'t> {
     /// Machine types of one class have the same capabilities.
-    class: usize,
+    class: MachineClassId,
     has_volume: bool,
     /// The capabilities that are known to be right.
     settled: Vec<&'t str>,
