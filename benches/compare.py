@@ -12,7 +12,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 import inputs
@@ -52,10 +52,17 @@ class Command:
     program: Path
     arguments: str
     directory: Path
+    variables: dict[str, str] = field(default_factory=dict)
 
     def run(self) -> Usage:
         argv = [str(self.program), *self.arguments.split()]
-        process = subprocess.Popen(argv, cwd=self.directory, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        process = subprocess.Popen(
+            argv,
+            cwd=self.directory,
+            env=os.environ | self.variables,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+        )
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         if process.returncode not in (0, 1, 2):
@@ -63,9 +70,9 @@ class Command:
         return Usage(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, process.returncode)
 
 
-def measure(first: Command, second: Command, runs: int) -> list[Usage]:
-    """Median CPU time and peak memory of two commands, run alternately so that load affects both."""
-    rounds = [(first.run(), second.run()) for _ in range(runs)]
+def measure(*commands: Command, runs: int) -> list[Usage]:
+    """Median CPU time and peak memory of commands, run alternately so that load affects all of them."""
+    rounds = [[command.run() for command in commands] for _ in range(runs)]
     return [
         Usage(
             statistics.median(usage.cpu_seconds for usage in samples),
@@ -111,7 +118,7 @@ def print_comparisons(cpcap: Path, other: Path | None, work: Path, runs: int) ->
             )
     print("| Comparison | CPU time (ms) | Ratio | Peak memory (MiB) | Exit codes |\n| --- | --- | --- | --- | --- |")
     for name, commands in pairs.items():
-        first, second = measure(*commands, runs)
+        first, second = measure(*commands, runs=runs)
         print(
             f"| {name} | {first.cpu_seconds * 1000:.0f} / {second.cpu_seconds * 1000:.0f}"
             f" | {first.cpu_seconds / second.cpu_seconds:.2f} | {first.peak_mib:.0f} / {second.peak_mib:.0f}"
@@ -133,7 +140,7 @@ def print_growth(cpcap: Path, work: Path, runs: int) -> bool:
         cells = []
         for kind in kinds:
             small, large = (Command(cpcap, arguments, work / f"{kind}-{scale}") for scale in scales)
-            before, after = measure(small, large, runs)
+            before, after = measure(small, large, runs=runs)
             growth = after.cpu_seconds / before.cpu_seconds
             exceeds_limit |= growth > GROWTH_LIMIT
             cells.append(f"{growth:.1f}× ({after.cpu_seconds * 1000:.0f} ms, exit {after.exit_code})")

@@ -109,7 +109,7 @@ def main() -> int:
         check, reference = compare.measure(
             compare.Command(options.binary.resolve(), "check --base main --stored ../live.json", repository),
             compare.Command(Path(jq), ".items[].spec.kubernetes.version ../live.json", repository),
-            options.runs,
+            runs=options.runs,
         )
         print(f"Export: {export.stat().st_size >> 20} MiB")
     ratio = check.cpu_seconds / reference.cpu_seconds

@@ -12,7 +12,9 @@ AWS_API = "aws.provider.extensions.gardener.cloud/v1alpha1"
 ARCHITECTURES = ["amd64", "arm64"]
 HOST_TYPES = ["virtual", "metal"]
 IMAGES = ["gardenlinux", "suse-chost", "ubuntu", "flatcar"]
-REGIONS = [f"region-eu-{number}" for number in range(20)]
+REGIONS = [f"region-eu-{number}" for number in range(30)]
+# How many of them a profile has by default.
+REGION_COUNT = 20
 FLAVORS = [{"architecture": [arch], "machineHostType": [host]} for arch in ARCHITECTURES for host in HOST_TYPES]
 EXPIRATION = "2095-01-01T00:00:00Z"
 
@@ -48,10 +50,10 @@ def image_version(number: int, legacy: bool) -> Manifest:
     }
 
 
-def provider_version(image: str, number: int, legacy: bool) -> Manifest:
+def provider_version(image: str, number: int, legacy: bool, region_count: int = REGION_COUNT) -> Manifest:
     def amis(variant: int) -> list[Manifest]:
         prefix = f"ami-{IMAGES.index(image)}{number:04}{variant}"
-        return [{"name": region, "ami": f"{prefix}{index:02}"} for index, region in enumerate(REGIONS)]
+        return [{"name": region, "ami": f"{prefix}{index:02}"} for index, region in enumerate(REGIONS[:region_count])]
 
     version: Manifest = {"version": f"{1000 + number}.0.0"}
     if legacy:
@@ -72,7 +74,8 @@ def profile(name: str, versions: int, machine_types: int = 10, legacy: bool = Fa
     return document("CloudProfile", {"name": name}, profile_spec(versions, machine_types, legacy))
 
 
-def profile_spec(versions: int, machine_types: int, legacy: bool) -> Manifest:
+def profile_spec(versions: int, machine_types: int, legacy: bool, region_count: int = REGION_COUNT) -> Manifest:
+    regions = REGIONS[:region_count]
     numbers = range(versions)
     kubernetes = [{"version": f"1.{minor}.{patch}"} for minor in range(35, 31, -1) for patch in range(10)]
     capabilities = [
@@ -81,7 +84,8 @@ def profile_spec(versions: int, machine_types: int, legacy: bool) -> Manifest:
     ]
     images = [{"name": image, "versions": [image_version(number, legacy) for number in numbers]} for image in IMAGES]
     amis = [
-        {"name": image, "versions": [provider_version(image, number, legacy) for number in numbers]} for image in IMAGES
+        {"name": image, "versions": [provider_version(image, number, legacy, region_count) for number in numbers]}
+        for image in IMAGES
     ]
     return {
         "type": "aws",
@@ -90,7 +94,7 @@ def profile_spec(versions: int, machine_types: int, legacy: bool) -> Manifest:
         "machineImages": images,
         "machineTypes": [machine_type(number, legacy) for number in range(machine_types)],
         "volumeTypes": [{"name": "gp3", "class": "standard"}],
-        "regions": [{"name": region, "zones": [{"name": region + zone} for zone in "abc"]} for region in REGIONS],
+        "regions": [{"name": region, "zones": [{"name": region + zone} for zone in "abc"]} for region in regions],
         "providerConfig": {"apiVersion": AWS_API, "kind": "CloudProfileConfig", "machineImages": amis},
     }
 
@@ -120,7 +124,7 @@ def worker_pool(number: int, zone: str) -> Manifest:
 
 
 def shoot_spec(number: int, parent: str) -> Manifest:
-    region = REGIONS[number % len(REGIONS)]
+    region = REGIONS[number % REGION_COUNT]
     zone = {"name": region + "a", "workers": "10.250.0.0/19", "public": "10.250.32.0/20", "internal": "10.250.48.0/20"}
     kind, name = ("NamespacedCloudProfile", "extended") if number % 2 else ("CloudProfile", parent)
     return {

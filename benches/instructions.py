@@ -16,12 +16,9 @@ from pathlib import Path
 
 import inputs
 import large_profile
-from inputs import Manifest
 
 LIMIT = 1.05
-VERSIONS = 4
-MACHINE_TYPES = 24
-PROJECTS = 3
+SIZE = large_profile.Size(machine_types=24, versions=4, projects=3, shoots=15)
 FAMILY = "profile.yaml children.yaml"
 CASES = {
     "lint-profile": "lint profile.yaml",
@@ -33,26 +30,22 @@ CASES = {
 }
 
 
-def write_profile(path: Path, spec: Manifest) -> None:
-    path.write_text(inputs.document("CloudProfile", {"name": "aws"}, spec))
-
-
 def prepare_repository(work: Path) -> Path:
     """Returns a repository with findings, in which an image is released and some nodes are replaced."""
     repository = work / "repository"
     repository.mkdir()
-    spec = large_profile.expiring_profile(versions=VERSIONS, machine_types=MACHINE_TYPES)
+    spec = large_profile.expiring_profile(SIZE)
     # The name of an Intel machine type makes this Arm one a finding.
     spec["machineTypes"][2]["name"] = "m6i.large"
-    write_profile(repository / "profile.yaml", spec)
-    legacy = large_profile.expiring_profile(legacy=True, versions=VERSIONS, machine_types=MACHINE_TYPES)
-    write_profile(work / "legacy.yaml", legacy)
-    large_profile.write_fleet(work, spec, PROJECTS, own_entries="all")
+    large_profile.write_profile(repository / "profile.yaml", spec)
+    legacy = large_profile.expiring_profile(SIZE, legacy=True)
+    large_profile.write_profile(work / "legacy.yaml", legacy)
+    large_profile.write_fleet(work, spec, SIZE, own_entries="all")
     for name in ("children.yaml", "shoots.yaml"):
         (work / name).rename(repository / name)
     inputs.commit_all(repository)
     large_profile.add_image_version(spec)
-    write_profile(repository / "profile.yaml", spec)
+    large_profile.write_profile(repository / "profile.yaml", spec)
     shoots = repository / "shoots.yaml"
     shoots.write_text(re.sub(r'"\d+Gi"', '"250Gi"', shoots.read_text(), count=10))
     return repository

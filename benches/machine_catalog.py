@@ -53,7 +53,7 @@ def main() -> int:
             write_catalog(work / f"{mebibytes}.json", mebibytes)
             return Command(options.binary.resolve(), f"lint azure.yaml --machine-catalog {mebibytes}.json", work)
 
-        small, large = measure(prepare(20), prepare(200), options.runs)
+        small, large = measure(prepare(20), prepare(200), runs=options.runs)
     if small.exit_code or large.exit_code:
         sys.exit(f"a command failed: {small}, {large}")
     growth = large.cpu_seconds / small.cpu_seconds
