@@ -22,7 +22,7 @@ pub(crate) struct Ownership {
 }
 
 /// The Projects in the input, by namespace.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Projects(HashMap<String, Ownership>);
 
 impl Projects {

@@ -19,6 +19,7 @@ use crate::base::config::{Preview, ProviderRules};
 use crate::base::model::object::ObjectKind;
 use crate::base::pool::TextPool;
 use crate::base::source::Sources;
+use crate::gardener::merge::DroppedVersions;
 
 /// The decoded objects of one revision. Owns the data that a [`Snapshot`] borrows.
 #[derive(Debug, Default)]
@@ -90,6 +91,8 @@ pub(crate) struct Snapshot<'a> {
     ties: OnceLock<ProfileAmbiguities<'a>>,
     /// Effective profiles, by the ID of their object.
     effective: HashMap<ObjectId<'a>, OnceLock<Option<SharedProfile<'a>>>>,
+    /// What the API server drops from the NamespacedCloudProfiles that a change adds or edits.
+    pub(crate) dropped: HashMap<ObjectId<'a>, DroppedVersions>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
     pub(super) partly_readable: OnceLock<Vec<&'a DecodedObject<'a>>>,
     /// The text of the results that outlive a merged profile.
@@ -119,6 +122,7 @@ impl<'a> Snapshot<'a> {
             parents: OnceLock::new(),
             ties: OnceLock::new(),
             effective: profiles.map(|profile| (profile.object_id(), OnceLock::new())).collect(),
+            dropped: HashMap::new(),
             partly_readable: OnceLock::new(),
             text: TextPool::default(),
         }
@@ -313,7 +317,9 @@ impl<'a> Snapshot<'a> {
     }
 
     fn compute_effective(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
-        let mut effective = EffectiveProfile::new(profile, self.parents(), self.sources)?;
+        let dropped = self.dropped.get(&profile.object_id());
+        let mut effective =
+            EffectiveProfile::without(profile, dropped, self.parents(), self.sources)?;
         if let Ok(effective) = &mut effective {
             effective.add(self.preview);
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::{
     SHOOT_RELEVANT_FIELDS, first_unreadable_field,
 };
@@ -46,7 +46,6 @@ impl<'a> Store<'a> {
             [&snapshot],
             &requests,
             |(_, item)| [find_readable_profile(&snapshot, item)],
-            MergeSharing::SameProfile,
             |[profile], group| {
                 let matcher = profile.map(|profile| profile.matcher(settings.preview));
                 let catalog = profile

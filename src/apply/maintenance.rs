@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::apply::defaulting::find_readable_profile;
 use crate::apply::object::{MaterializedObjects, MergedRequest};
@@ -69,7 +69,6 @@ impl Store<'_> {
                 [&snapshot],
                 &shoots.items,
                 |item| [find_readable_profile(&snapshot, item)],
-                MergeSharing::SameProfile,
                 |[profile], group| list_updates(group, profile, self.settings, &snapshot.text),
             );
             for (id, updates) in ids.into_iter().zip(updates) {

@@ -18,7 +18,7 @@ pub fn default(profile: &mut CloudProfile<'_>) {
         if image.update_strategy.is_none() {
             image.update_strategy.value = Some("major");
         }
-        for version in &mut image.versions.value {
+        for version in image.versions.value.to_mut() {
             let at = version.at();
             if version.cri.is_empty() {
                 let containerd = Cri {
@@ -34,7 +34,7 @@ pub fn default(profile: &mut CloudProfile<'_>) {
             }
         }
     }
-    for machine_type in &mut profile.machine_types.value {
+    for machine_type in profile.machine_types.value.to_mut() {
         if legacy && machine_type.architecture.is_none() {
             machine_type.architecture.value = Some(DEFAULT_ARCHITECTURE);
         }
@@ -69,7 +69,7 @@ pub fn canonicalise<'t>(profile: &mut CloudProfile<'t>, old_has_vocabulary: bool
             version.architectures.value = architecture::list_for_flavors(version, &vocabulary);
         }
     }
-    for machine_type in &mut profile.machine_types.value {
+    for machine_type in profile.machine_types.value.to_mut() {
         if machine_type.architecture.is_none()
             && let Some([single]) = vocabulary.defaulted(&machine_type.capabilities, ARCHITECTURE)
         {
@@ -93,7 +93,7 @@ fn migrate_to_capabilities(profile: &mut CloudProfile<'_>) {
             version.capability_flavors.value = architectures.into_iter().map(flavor).collect();
         }
     }
-    for machine_type in &mut profile.machine_types.value {
+    for machine_type in profile.machine_types.value.to_mut() {
         if machine_type.capabilities.is_empty() {
             let architecture = machine_type.architecture;
             let value = architecture.value.unwrap_or(DEFAULT_ARCHITECTURE);
@@ -109,7 +109,7 @@ fn remove_capabilities(profile: &mut CloudProfile<'_>) {
     for version in versions_mut(profile) {
         version.capability_flavors.value.clear();
     }
-    for machine_type in &mut profile.machine_types.value {
+    for machine_type in profile.machine_types.value.to_mut() {
         machine_type.capabilities.value.clear();
     }
 }

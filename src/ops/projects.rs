@@ -18,7 +18,6 @@ use crate::gardener::flavor_map::comparison::MappedPair;
 use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
 use crate::gardener::flavor_map::{Answer, FlavorMap};
 use crate::gardener::matching::{IndexedImageVersion, Matcher, select_bastion};
-use crate::ops::editing::expiration_date;
 
 /// The parents whose own answer is shown, and that have children among the selected profiles.
 pub(crate) struct ShownParents<'a>(Vec<IndexedProfile<'a>>);
@@ -128,7 +127,7 @@ impl Schedule {
     fn new(version: &ExpirableVersion<'_>, now: Time) -> Self {
         Self {
             classification: version.classification_at(now).as_str().to_owned(),
-            expires: expiration_date(version),
+            expires: version.expiration(),
         }
     }
 }

@@ -63,6 +63,16 @@ impl<'a> ProfileEdits<'a> {
         Self::default().with_objects(old, new)
     }
 
+    /// The edits that lead from a parent to its new NamespacedCloudProfile `child`.
+    pub(crate) fn for_new_project(child: &'a DecodedObject<'a>) -> Self {
+        let images = child.body.profile().into_iter().flat_map(|spec| spec.machine_images.iter());
+        Self {
+            is_global: true,
+            images: images.map(|image| *image.name).collect(),
+            ..Self::default()
+        }
+    }
+
     fn with_objects(mut self, old: &'a DecodedObject<'a>, new: &'a DecodedObject<'a>) -> Self {
         self.compare_specs(Revisions::new(old, new).map(|item| item.cursor().field("spec")));
         self

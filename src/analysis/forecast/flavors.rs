@@ -139,9 +139,10 @@ impl<'a> Forecaster<'_, 'a> {
         };
         let flavor = new.flavors.first().into_iter().flatten().map(to_owned).collect();
         let matcher = self.maintenance.matcher();
-        let names = Revisions::new(old, new)
-            .map(|image| image.flavors.first().map(|flavor| matcher.name_values(flavor)));
-        let transition = match names.transpose().filter(Revisions::is_changed) {
+        let flavors =
+            Revisions::new(old, new).map(|image| image.flavors.first().map(Vec::as_slice));
+        let names = flavors.transpose().map(|flavors| matcher.name_value_pair(flavors));
+        let transition = match names.filter(Revisions::is_changed) {
             Some(Revisions { old, new }) => format!("{old} → {new}"),
             None => format_value_changes(&values),
         };

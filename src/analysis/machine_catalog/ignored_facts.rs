@@ -6,6 +6,7 @@ use super::unused::{CatalogProblem, MAX_PROBLEMS_PER_COLUMN};
 use crate::analysis::messages::quoted;
 use crate::base::machine_catalog::MachineCatalog;
 use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::shared_list::SharedList;
 use crate::gardener::hardware::{ColumnSubject, HardwareIndex, IgnoredColumn, Size, SizeEvidence};
 
 #[derive(Clone, Debug)]
@@ -24,7 +25,11 @@ pub(crate) struct IgnoredFacts {
 }
 
 impl IgnoredFacts {
-    pub(super) fn add_profile(&mut self, index: &HardwareIndex<'_>, types: &[MachineType<'_>]) {
+    pub(super) fn add_profile(
+        &mut self,
+        index: &HardwareIndex<'_>,
+        types: &SharedList<MachineType<'_>>,
+    ) {
         for column in &index.ignored_columns {
             self.add(column.subject.clone(), None, describe_column(column));
         }

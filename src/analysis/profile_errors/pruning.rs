@@ -20,13 +20,13 @@ impl ProfileErrors {
             error.is_none()
         };
         match kind {
-            AnswerKind::MachineType => profile.machine_types.value.retain(|machine| {
+            AnswerKind::MachineType => profile.machine_types.value.to_mut().retain(|machine| {
                 keep(Some(*machine.name), None, self.for_machine_type(*machine.name))
             }),
             AnswerKind::ImageVersion => {
                 for image in &mut profile.machine_images.value {
                     let name = *image.name;
-                    image.versions.value.retain(|entry| {
+                    image.versions.value.to_mut().retain(|entry| {
                         let version = *entry.version();
                         keep(Some(name), Some(version), self.for_version(name, version))
                     });
@@ -50,6 +50,7 @@ impl ProfileErrors {
             AnswerKind::Region => profile
                 .regions
                 .value
+                .to_mut()
                 .retain(|region| keep(Some(*region.name), None, self.for_region(*region.name))),
             AnswerKind::VolumeType => profile.volume_types.value.retain(|volume| {
                 let error = self.find(|scope| {

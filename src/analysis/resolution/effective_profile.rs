@@ -2,6 +2,7 @@
 //! NamespacedCloudProfile merged into its parent.
 
 use std::fmt;
+use std::sync::Arc;
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -11,6 +12,7 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::extension::{
     ProfileExtension, ProfileImageReferences, may_be_truncated,
 };
+use crate::analysis::resolution::inherited::InheritedEntries;
 use crate::analysis::resolution::parents::{MergedChild, ParentIndex};
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
@@ -25,7 +27,7 @@ use crate::gardener::effective;
 use crate::gardener::flavor_map::MapEvidence;
 use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::Matcher;
-use crate::gardener::merge;
+use crate::gardener::merge::{self, DroppedVersions};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::provider::part::Undecodable;
 use crate::gardener::shoot::{CatalogIdentity, ProfileCatalog, WebhookProfile};
@@ -41,6 +43,7 @@ pub struct EffectiveProfile<'a> {
     pub profile: CloudProfile<'a>,
     /// The image references, if the provider is supported.
     pub artifacts: Option<ProfileImageReferences<'a>>,
+    inherited: Option<Arc<InheritedEntries<'a>>>,
 }
 
 /// The objects that an effective profile is made of.
@@ -226,12 +229,23 @@ impl<'a> EffectiveProfile<'a> {
         unread.find(|path| path.after(["spec", "machineImages"]).is_some())
     }
 
-    /// Computes the effective profile. `None` for a Shoot.
+    /// Computes the effective profile. `None` for a Shoot. Inactive versions are kept, because the
+    /// manifest is assumed to describe the stored object.
     ///
     /// # Errors
     /// Fails if the parent is not in the input.
     pub fn new(
         item: &'a DecodedObject<'a>,
+        parents: &ParentIndex<'a>,
+        sources: &Sources,
+    ) -> Option<Result<Self, MissingParent<'a>>> {
+        Self::without(item, None, parents, sources)
+    }
+
+    /// Like [`Self::new`], without the versions that the API server drops from a child.
+    pub(crate) fn without(
+        item: &'a DecodedObject<'a>,
+        dropped: Option<&DroppedVersions>,
         parents: &ParentIndex<'a>,
         sources: &Sources,
     ) -> Option<Result<Self, MissingParent<'a>>> {
@@ -242,7 +256,7 @@ impl<'a> EffectiveProfile<'a> {
                 let artifacts = extension
                     .as_ref()
                     .map(|extension| ProfileImageReferences::for_profile(extension, &profile));
-                return Some(Ok(Self { item, parent: None, profile, artifacts }));
+                return Some(Ok(Self { item, parent: None, profile, artifacts, inherited: None }));
             }
             ObjectSpec::NamespacedCloudProfile(child) => child,
             ObjectSpec::Shoot(_) => return None,
@@ -251,11 +265,13 @@ impl<'a> EffectiveProfile<'a> {
             return Some(Err(MissingParent { item, parent: *child.parent.name }));
         };
         let parent = nearest.parent;
-        // Inactive versions are kept: the manifest is assumed to describe the stored object.
         let extension = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
         let mut defaulted =
             ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
         merge::apply_defaults(&mut defaulted);
+        if let Some(dropped) = dropped {
+            dropped.take_from(&mut defaulted);
+        }
         let MergedChild { merged, .. } = MergedChild::new(&defaulted, parent);
         let artifacts = parent.provided.as_ref().map(|in_parent| {
             ProfileImageReferences::merged(
@@ -265,7 +281,24 @@ impl<'a> EffectiveProfile<'a> {
                 &parent.vocabulary,
             )
         });
-        Some(Ok(Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }))
+        let inherited = Some(Arc::clone(&parent.inherited));
+        Some(Ok(Self {
+            item,
+            parent: Some(parent.item),
+            profile: merged.profile,
+            artifacts,
+            inherited,
+        }))
+    }
+
+    /// Returns the profile with a spec from which entries have been removed.
+    pub(crate) fn with_spec(&self, profile: CloudProfile<'a>) -> Self {
+        Self {
+            profile,
+            artifacts: self.artifacts.clone(),
+            inherited: self.inherited.clone(),
+            ..*self
+        }
     }
 
     pub(crate) fn objects(&self) -> ProfileObjects<'a> {
@@ -386,7 +419,21 @@ impl<'a> EffectiveProfile<'a> {
 
     /// Finds out what the machine types of `matcher` need in order to boot.
     pub(crate) fn index_hardware(&self, matcher: &Matcher<'_, '_>) -> BootIndex {
-        BootIndex::new(matcher, &self.item.hardware(&self.profile))
+        let hardware = self.item.hardware(&self.profile);
+        match &self.inherited {
+            Some(inherited) => inherited.boot_index().extend(matcher, &hardware),
+            None => BootIndex::new(matcher, &hardware),
+        }
+    }
+
+    /// Returns the names of the parent's machine types, and of all others.
+    pub(crate) fn copy_machine_type_names(&self) -> (Arc<[String]>, Arc<[String]>) {
+        let inherited = self.inherited.as_ref().map(|inherited| inherited.machine_type_names());
+        let inherited = inherited.unwrap_or_default();
+        // A merge keeps the parent's names, and appends the new ones.
+        let machine_types = &self.profile.machine_types;
+        let added = (inherited.len()..machine_types.len()).map(|index| &machine_types[index]);
+        (inherited, added.map(|entry| (*entry.name).to_owned()).collect())
     }
 
     /// Returns what a flavor map of this profile knows. `catalog` has its provider images.

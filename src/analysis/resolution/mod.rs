@@ -3,10 +3,10 @@
 
 pub(crate) mod ambiguity;
 pub(crate) mod effective_profile;
-pub(crate) mod equal_children;
 pub(crate) mod extension;
 pub(crate) mod image_locations;
 pub(crate) mod indexed_profile;
+mod inherited;
 mod own_entries;
 pub(crate) mod parents;
 pub(crate) mod prepared;
@@ -15,6 +15,3 @@ pub(crate) mod references;
 pub(crate) mod rendered;
 pub(crate) mod replaced_flavors;
 pub(crate) mod shoot_profiles;
-
-#[cfg(test)]
-mod index_tests;

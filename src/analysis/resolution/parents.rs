@@ -1,6 +1,7 @@
 //! Finds the parent of a NamespacedCloudProfile and merges the two.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
+use std::sync::Arc;
 
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -9,6 +10,7 @@ use crate::base::config::{Operation, ProviderRules, Settings};
 use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::CloudProfile;
 
+use crate::analysis::resolution::inherited::InheritedEntries;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
@@ -32,6 +34,7 @@ pub struct ParentProfile<'a> {
     pub vocabulary: Vocabulary<'a>,
     /// The decoded `providerConfig`, if provider rules apply.
     pub provided: Option<ProfileExtension<'a>>,
+    pub(crate) inherited: Arc<InheritedEntries<'a>>,
 }
 
 impl<'a> ParentProfile<'a> {
@@ -63,7 +66,8 @@ impl<'a> ParentProfile<'a> {
         }
         let profile = effective::stored(&mutated);
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-        Some(Self { item, written, profile, vocabulary, provided: extension })
+        let inherited = Arc::new(InheritedEntries::new(item, profile.clone()));
+        Some(Self { item, written, profile, vocabulary, provided: extension, inherited })
     }
 }
 
@@ -301,7 +305,7 @@ impl<'a> MergedChild<'a> {
     pub fn new(child: &CloudProfile<'a>, parent: &ParentProfile<'a>) -> Self {
         let mut uniform = child.clone();
         merge::convert_to_parent_format(&mut uniform, &parent.vocabulary);
-        let merged = merge::merge_in(parent.item.release(), parent.profile.clone(), &uniform);
+        let merged = parent.inherited.base.merge(parent.item.release(), &uniform);
         Self { uniform, merged }
     }
 }

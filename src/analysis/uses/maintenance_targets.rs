@@ -5,7 +5,7 @@ use super::{EntryKey, EntryKind, UsageIndex};
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{Component, ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
@@ -66,7 +66,6 @@ pub(crate) fn find_maintenance_targets<'a>(
         [snapshot],
         shoots,
         |shoot| [snapshot.locate_profile(shoot).ok().map(|profile| profile.item)],
-        MergeSharing::EqualChildren,
         |[profile], group| match profile {
             Some(profile) => forecast_targets(profile, group, now),
             None => vec![Vec::new(); group.len()],

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::shoot::Shoot;
@@ -55,12 +55,10 @@ impl<'a> ResolvedPrefixes<'a> {
         now: Time,
     ) -> Self {
         let shoots: Vec<_> = shoots.filter(|(item, _)| decode_if_partial(item).is_some()).collect();
-        let sharing = MergeSharing::EqualChildren;
         let resolved = visit_merged(
             [snapshot],
             &shoots,
             |(_, profile)| [*profile],
-            sharing,
             |[profile], group| {
                 let mut prefixes = Self::default();
                 if let Some(profile) = profile {

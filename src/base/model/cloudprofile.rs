@@ -2,9 +2,12 @@
 //! the same name. For defaults, see `docs/gardener/cloudprofile.md#defaulting`.
 #![allow(missing_docs)]
 
+use std::hash::Hash;
+
 use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
-use crate::base::model::lifecycle::{self, CurrentClassification, Stage};
+use crate::base::model::lifecycle::{self, Classification, CurrentClassification, Stage};
 use crate::base::model::quantity::Quantity;
+use crate::base::model::shared_list::{Matchable, Named, SharedList};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
@@ -18,8 +21,8 @@ pub struct CloudProfile<'t> {
     /// `kubernetes.versions`
     pub kubernetes_versions: Spanned<Vec<ExpirableVersion<'t>>>,
     pub machine_images: Spanned<Vec<MachineImage<'t>>>,
-    pub machine_types: Spanned<Vec<MachineType<'t>>>,
-    pub regions: Spanned<Vec<Region<'t>>>,
+    pub machine_types: Spanned<SharedList<MachineType<'t>>>,
+    pub regions: Spanned<SharedList<Region<'t>>>,
     pub seed_selector: Option<SeedSelector<'t>>,
     pub provider_type: Spanned<&'t str>,
     pub volume_types: Spanned<Vec<VolumeType<'t>>>,
@@ -60,7 +63,7 @@ pub struct MachineImage<'t> {
     /// The span of the list item's first entry.
     pub at: Span,
     pub name: Spanned<&'t str>,
-    pub versions: Spanned<Vec<MachineImageVersion<'t>>>,
+    pub versions: Spanned<SharedList<MachineImageVersion<'t>>>,
     pub update_strategy: Spanned<Option<&'t str>>,
 }
 
@@ -231,7 +234,7 @@ impl<'t> CloudProfile<'t> {
     pub fn read(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
         Self {
-            regions: spec.field("regions").list(Region::read),
+            regions: spec.field("regions").list(Region::read).into(),
             seed_selector: spec.field("seedSelector").object(SeedSelector::read),
             provider_type: spec.field("type").string(),
             bastion: spec.field("bastion").object(Bastion::read),
@@ -257,8 +260,8 @@ impl<'t> CloudProfile<'t> {
                 .field("versions")
                 .list(ExpirableVersion::read),
             machine_images: spec.field("machineImages").list(MachineImage::read),
-            machine_types: spec.field("machineTypes").list(MachineType::read),
-            regions: Spanned::new(Vec::new(), at),
+            machine_types: spec.field("machineTypes").list(MachineType::read).into(),
+            regions: Spanned::new(SharedList::default(), at),
             seed_selector: None,
             provider_type: Spanned::new("", at),
             volume_types: spec.field("volumeTypes").list(VolumeType::read),
@@ -323,6 +326,12 @@ impl<'t> ExpirableVersion<'t> {
         )
     }
 
+    /// The date after which the version is expired, from `expirationDate` or `lifecycle`.
+    pub(crate) fn expiration(&self) -> Option<Time> {
+        let mut transitions = self.transitions().into_iter();
+        transitions.find(|(_, stage)| *stage == Classification::Expired).map(|(date, _)| date)
+    }
+
     fn lifecycle_stages(&self) -> Vec<Stage<'t>> {
         let stage = |stage: &LifecycleStage<'t>| Stage {
             classification: *stage.classification,
@@ -355,7 +364,7 @@ impl<'t> MachineImage<'t> {
         Self {
             at: node.at(),
             name: node.field("name").string(),
-            versions: node.field("versions").list(MachineImageVersion::read),
+            versions: node.field("versions").list(MachineImageVersion::read).into(),
             update_strategy: node.field("updateStrategy").optional_string(),
         }
     }
@@ -517,4 +526,69 @@ fn read_strings(list: Cursor<'_>) -> Spanned<Vec<Spanned<&str>>> {
 /// Reads a map from capability names to values.
 pub(crate) fn read_capabilities(node: Cursor<'_>) -> Spanned<Capabilities<'_>> {
     node.map(|name, values| Capability { name, values: read_strings(values) })
+}
+
+impl Named for ExpirableVersion<'_> {
+    fn name(&self) -> &str {
+        self.version.value
+    }
+}
+
+impl Named for MachineImage<'_> {
+    fn name(&self) -> &str {
+        self.name.value
+    }
+}
+
+impl Named for MachineImageVersion<'_> {
+    fn name(&self) -> &str {
+        self.version().value
+    }
+}
+
+impl Named for MachineType<'_> {
+    fn name(&self) -> &str {
+        self.name.value
+    }
+}
+
+impl Named for VolumeType<'_> {
+    fn name(&self) -> &str {
+        self.name.value
+    }
+}
+
+impl Named for Region<'_> {
+    fn name(&self) -> &str {
+        self.name.value
+    }
+}
+
+impl Matchable for MachineType<'_> {
+    fn matching_key(&self) -> impl Hash + Eq {
+        (self.architecture.value, flatten_capabilities(&self.capabilities))
+    }
+}
+
+impl Matchable for MachineImageVersion<'_> {
+    fn matching_key(&self) -> impl Hash + Eq {
+        let flavors = self.capability_flavors.iter();
+        let flavors = flavors.map(|flavor| flatten_capabilities(&flavor.capabilities));
+        (
+            Vec::from_iter(flavors),
+            Vec::from_iter(self.architectures.iter().map(|name| name.value)),
+            self.in_place_updates.as_ref().map(|updates| updates.supported.value),
+        )
+    }
+}
+
+/// Lists each name, its values and a separator.
+fn flatten_capabilities<'t>(capabilities: &Capabilities<'t>) -> Vec<Option<&'t str>> {
+    let mut words = Vec::with_capacity(3 * capabilities.len());
+    for capability in capabilities {
+        words.push(Some(*capability.name));
+        words.extend(capability.values.iter().map(|value| Some(value.value)));
+        words.push(None);
+    }
+    words
 }

@@ -21,6 +21,7 @@ pub(crate) mod pem;
 pub(crate) mod quantity;
 pub(crate) mod schema;
 pub(crate) mod shape;
+pub(crate) mod shared_list;
 pub(crate) mod shoot;
 pub(crate) mod spelling;
 pub(crate) mod time;

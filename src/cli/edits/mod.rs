@@ -136,9 +136,16 @@ impl PendingEdits {
 
     pub(crate) fn record(&mut self, file: FileId, text: &str, descriptions: Vec<String>) {
         if self.sources.get(file).text() != text {
-            self.sources.replace(file, text);
-            self.descriptions.entry(file).or_default().extend(descriptions);
+            self.record_shared(file, text, descriptions);
         }
+    }
+
+    /// Like [`Self::record`], for a part of an edit whose text may already be recorded.
+    pub(crate) fn record_shared(&mut self, file: FileId, text: &str, descriptions: Vec<String>) {
+        if self.sources.get(file).text() != text {
+            self.sources.replace(file, text);
+        }
+        self.descriptions.entry(file).or_default().extend(descriptions);
     }
 
     pub(crate) fn warn(&mut self, message: String) {

@@ -139,8 +139,7 @@ impl ProfileComparison<'_, '_> {
         if checks_requirements && image_requirements(was) != image_requirements(is) {
             causes.push(ImpactCause::ChangedConditions);
         }
-        let machine =
-            |revision: &ProfileRevision<'_>| revision.machines.get(machine_type?).copied();
+        let machine = |revision: &ProfileRevision<'_>| revision.matcher.find_machine(machine_type?);
         let (Some(a), Some(b)) = (machine(self.old), machine(self.new)) else {
             return;
         };

@@ -1,7 +1,7 @@
 //! Compares compatibility, flavor selection and default images, once for each pair of classes that
 //! the flavor maps of both revisions agree on.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::messages::group_by_key;
 use crate::base::model::cloudprofile::MachineImageVersion;
@@ -70,29 +70,35 @@ fn group_machine_types<'a>(
     new: &ProfileRevision<'a>,
 ) -> Vec<MachineTypeGroup<'a>> {
     let accelerated = Revisions::new(old, new).map(list_accelerated_types);
-    let find_previous = |index: usize| old.machines[*new.machine_type(index).name];
-    let list_keys = |index: usize| {
-        Revisions::new(old.machine_type(find_previous(index)), new.machine_type(index))
-            .map(machine_key)
-    };
-    let is_own = |index: usize| !new.machine_type(index).is_inherited();
-    let kept = new.machines.iter().filter(|(name, _)| old.machines.contains_key(*name));
-    let classes = new.matcher.classify_machine_types(kept.map(|(_, index)| *index), |index| {
-        let name = *new.machine_type(index).name;
+    let lists = Revisions::new(old, new).map(|revision| &revision.matcher.profile().machine_types);
+    let mut groups: Vec<MachineTypeGroup<'a>> = Vec::new();
+    let mut by_key = BTreeMap::new();
+    // Only the first of the entries with equal capabilities needs a key.
+    let mut by_equal_entry = foldhash::HashMap::default();
+    for (name, index) in new.list_machine_types() {
+        let Some(previous) = old.matcher.find_machine(name) else { continue };
+        let own = !new.machine_type(index).is_inherited();
         let is_accelerated = accelerated.as_ref().map(|names| names.contains(name));
-        (is_accelerated, list_keys(index), is_own(index))
-    });
-    let groups = classes.iter().map(|class| {
-        let index = class.indices[0];
-        MachineTypeGroup {
-            names: class.names().collect(),
-            old: find_previous(index),
-            new: index,
-            changed: list_keys(index).is_changed(),
-            own: is_own(index),
-        }
-    });
-    groups.collect()
+        let equal = (lists.old.first_equal(previous), lists.new.first_equal(index));
+        let group = *by_equal_entry.entry((equal, is_accelerated, own)).or_insert_with(|| {
+            let keys = Revisions::new(old.machine_type(previous), new.machine_type(index))
+                .map(machine_key);
+            let changed = keys.is_changed();
+            let class = new.matcher.machines()[index].class;
+            *by_key.entry((class, is_accelerated, keys, own)).or_insert_with(|| {
+                groups.push(MachineTypeGroup {
+                    names: Vec::new(),
+                    old: previous,
+                    new: index,
+                    changed,
+                    own,
+                });
+                groups.len() - 1
+            })
+        });
+        groups[group].names.push(name);
+    }
+    groups
 }
 
 /// The machine types that Azure's `providerConfig` marks, which counts only without capabilities.

@@ -88,7 +88,7 @@ pub(super) fn retain_losing_types<'a>(
     machine_types.retain(|name| {
         let pairs = Revisions::from_fn(|side| {
             Some(MappedPair {
-                machine: *profiles[side].machines.get(name)?,
+                machine: profiles[side].matcher.find_machine(name)?,
                 version: *profiles[side].versions.get(&versions[side])?,
             })
         });

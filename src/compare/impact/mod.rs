@@ -41,8 +41,7 @@ use std::borrow::Cow;
 use std::fmt;
 
 use crate::analysis::forecast::ProfileEdits;
-use crate::base::pool::impl_detach;
-use crate::base::pool::{Detach, TextPool};
+use crate::base::pool::{Detach, TextPool, impl_detach};
 
 pub(crate) use capability_edits::{CapabilityEdit, list_capability_edits};
 pub use change::ChangeValue;
@@ -65,7 +64,7 @@ pub(crate) use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
 pub(crate) use selections::find_unchanged_selection;
-pub(crate) use shared::{ImageResults, ProviderResults, SharedResults, SpecResults};
+pub(crate) use shared::{ImageResults, ProviderResults, SharedResults};
 pub(crate) use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
 pub(crate) use unknown_users::find_potential_risk;
@@ -440,35 +439,30 @@ pub(crate) fn profile_changes<'a>(
     let maps = &maps::ComparedMaps::default();
     let comparison =
         causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, maps, now };
-    let own_spec = SpecResults::default();
-    let spec = shared.spec.unwrap_or(&own_spec);
-    let images = shared.images.unwrap_or_else(|| {
-        spec.images.get_or_init(|| ImageResults::new(Revisions::new(old, new), edits, now))
-    });
-    let compatibility = images.compatibility.as_ref();
-    let compare_specs = || {
-        let mut changes = Vec::new();
-        entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
-        properties::compare_properties(old, new, edits, &mut changes);
-        if let Some((machines, found)) = compatibility {
-            changes.extend_from_slice(found);
-            artifacts::compare_artifacts(comparison, machines, &mut changes);
-        }
-        changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
-        changes.extend_from_slice(&images.upgrade_paths);
-        selections::add_flavor_effects(comparison, &mut changes);
-        repairs::mark_repairs(comparison, trust, &mut changes);
-        let versions = new_versions::compare_new_versions(comparison, &mut changes);
-        (changes, versions)
+    let own_images;
+    let images = if let Some(images) = shared.images {
+        images
+    } else {
+        own_images = ImageResults::new(Revisions::new(old, new), edits, now);
+        &own_images
     };
-    let (mut changes, versions) = spec.changes.get_or_init(compare_specs).clone();
+    let compatibility = images.compatibility.as_ref();
+    let mut changes = Vec::new();
+    entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
+    properties::compare_properties(old, new, edits, &mut changes);
+    if let Some((machines, found)) = compatibility {
+        changes.extend_from_slice(found);
+        artifacts::compare_artifacts(comparison, machines, &mut changes);
+    }
+    changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
+    changes.extend_from_slice(&images.upgrade_paths);
+    selections::add_flavor_effects(comparison, &mut changes);
+    repairs::mark_repairs(comparison, trust, &mut changes);
+    let versions = new_versions::compare_new_versions(comparison, &mut changes);
     let ObjectImpact { risks, updates, mut releases, .. } =
         pools::compare_pools(comparison, users, shared.provider, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
-    releases.extend_from_slice(
-        spec.releases
-            .get_or_init(|| machine_releases::compare_releases(comparison, machines, &changes)),
-    );
+    releases.extend(machine_releases::compare_releases(comparison, machines, &changes));
     releases.extend(versions);
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     selections::mark_unchanged_selection(new, &mut changes);
@@ -479,7 +473,7 @@ pub(crate) fn profile_changes<'a>(
         risks,
         updates,
         releases: merge_release_impacts(releases),
-        losses: spec.losses.get_or_init(|| losses::find_losses(comparison, trust)).clone(),
+        losses: losses::find_losses(comparison, trust),
         flavor_edits: flavor_edits::list_flavor_edits(comparison),
         profile: Some(new.outline()),
     }

@@ -198,7 +198,7 @@ fn compare_flavors<'a>(
         let mut machines: Vec<&str> = names.map(|name| *name).collect();
         // A flavor may be added together with the machine types that it is built for.
         if transition.cause == TransitionCause::NewFlavor {
-            machines.retain(|machine| old.machines.contains_key(machine));
+            machines.retain(|machine| old.has_machine_type(machine));
         }
         if transition.to.is_none() {
             retain_losing_types(

@@ -8,19 +8,24 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 /// Describes an effective profile without keeping it in memory.
 #[derive(Clone, Debug)]
 pub(crate) struct ProfileOutline {
-    pub machine_types: Arc<[String]>,
+    /// The names that the projects of one parent share, and the others.
+    machine_types: (Arc<[String]>, Arc<[String]>),
     /// Whether the provider is supported, and its `providerConfig` is readable.
     pub are_images_known: bool,
 }
 
 impl ProfileOutline {
     pub(super) fn new(effective: &EffectiveProfile<'_>) -> Self {
-        let machine_types = effective.profile.machine_types.iter();
         Self {
-            machine_types: machine_types.map(|entry| (*entry.name).to_owned()).collect(),
+            machine_types: effective.copy_machine_type_names(),
             are_images_known: effective.artifacts.is_some()
                 && effective.has_readable_provider_config(),
         }
+    }
+
+    pub(crate) fn machine_types(&self) -> impl Iterator<Item = &str> + Clone {
+        let (inherited, own) = &self.machine_types;
+        inherited.iter().chain(own.iter()).map(String::as_str)
     }
 
     /// Abbreviates `names` with patterns that match no other machine type of the profile.
@@ -28,6 +33,6 @@ impl ProfileOutline {
         &'n self,
         names: impl IntoIterator<Item = &'n str>,
     ) -> MachineTypeList {
-        MachineTypeList::among(self.machine_types.iter().map(String::as_str), names)
+        MachineTypeList::among(self.machine_types(), names)
     }
 }

@@ -52,8 +52,8 @@ pub(super) fn compare_properties<'a>(
     changes: &mut Vec<Impact<'a>>,
 ) {
     let profiles = Revisions::new(old, new);
-    for (&name, &index) in new.machines.iter().filter(|(name, _)| edits.may_change_entry(name)) {
-        let Some(&previous) = old.machines.get(name) else {
+    for (name, index) in new.list_machine_types().filter(|(name, _)| edits.may_change_entry(name)) {
+        let Some(previous) = old.matcher.find_machine(name) else {
             continue;
         };
         let machines = Revisions::new(old.machine_type(previous), new.machine_type(index));
@@ -276,7 +276,7 @@ fn compare_availability<'a>(
     let lists = |zone: &Zone<'a>| {
         let mut machines = collect_names(&zone.unavailable_machine_types);
         let mut volumes = collect_names(&zone.unavailable_volume_types);
-        machines.retain(|name| old.machines.contains_key(name) == new.machines.contains_key(name));
+        machines.retain(|name| old.has_machine_type(name) == new.has_machine_type(name));
         volumes.retain(|name| {
             old.offer.volume_type(name).is_some() == new.offer.volume_type(name).is_some()
         });

@@ -23,7 +23,7 @@ pub(super) fn mark_repairs<'a>(
     let mut known = HashMap::new();
     let mut is_repair = |machine_type: &str, version: (&'a str, &'a str)| {
         let pairs = profiles.map(|profile| {
-            let machine = *profile.machines.get(machine_type)?;
+            let machine = profile.matcher.find_machine(machine_type)?;
             Some(MappedPair { machine, version: *profile.versions.get(&version)? })
         });
         pairs.transpose().is_some_and(|pairs| {

@@ -35,8 +35,6 @@ pub(crate) struct ProfileRevision<'a> {
     pub offer: ProfileCatalog<'a>,
     /// Kubernetes versions by name. These indexes keep the first of any duplicates.
     pub(super) kubernetes: BTreeMap<&'a str, &'a ExpirableVersion<'a>>,
-    /// Indexes into the matcher's machine types, by name.
-    pub(super) machines: BTreeMap<&'a str, usize>,
     /// Indexes into the matcher's image versions, by image and version.
     pub(super) versions: BTreeMap<(&'a str, &'a str), usize>,
     outline: OnceLock<ProfileOutline>,
@@ -50,11 +48,7 @@ impl<'a> ProfileRevision<'a> {
         matcher: &'a Matcher<'a, 'a>,
         now: Time,
     ) -> Self {
-        let mut machines = BTreeMap::new();
         let mut versions = BTreeMap::new();
-        for (index, machine) in matcher.machines().iter().enumerate() {
-            machines.entry(*machine.machine_type.name).or_insert(index);
-        }
         for (index, version) in matcher.versions().iter().enumerate() {
             versions.entry((*version.image.name, *version.version.version())).or_insert(index);
         }
@@ -69,7 +63,6 @@ impl<'a> ProfileRevision<'a> {
             maintenance: Maintenance::new(matcher),
             offer: profile.admission_catalog(matcher, now),
             kubernetes,
-            machines,
             versions,
             outline: OnceLock::new(),
         }
@@ -82,6 +75,16 @@ impl<'a> ProfileRevision<'a> {
     /// The effective spec.
     pub(super) fn spec(&self) -> &'a CloudProfile<'a> {
         &self.usable.profile
+    }
+
+    pub(super) fn has_machine_type(&self, name: &str) -> bool {
+        self.matcher.find_machine(name).is_some()
+    }
+
+    /// Lists the distinct names in alphabetical order, each with its first position.
+    pub(super) fn list_machine_types(&self) -> impl Iterator<Item = (&'a str, usize)> {
+        let positions = self.matcher.profile().machine_types.sort_by_name().into_iter();
+        positions.map(|index| (*self.machine_type(index).name, index))
     }
 
     pub(super) fn machine_type(&self, index: usize) -> &'a MachineType<'a> {
@@ -104,7 +107,7 @@ impl<'a> ProfileRevision<'a> {
         version: (&'a str, &'a str),
         region: &str,
     ) -> Option<ChangeValue> {
-        let machine = &self.matcher.machines()[*self.machines.get(machine_type)?];
+        let machine = &self.matcher.machines()[self.matcher.find_machine(machine_type)?];
         let version = &self.matcher.versions()[*self.versions.get(&version)?];
         let selector = ImageSelector { matcher: self.matcher, catalog: self.catalog.as_ref() };
         describe_selection(version, &selector.select_in_region(machine, version, region).flavor)
@@ -118,8 +121,8 @@ impl<'a> ProfileRevision<'a> {
     ) -> Option<String> {
         let matcher = self.matcher;
         let version = &matcher.versions()[*self.versions.get(&version)?];
-        let indices = machine_types.into_iter().filter_map(|name| self.machines.get(name));
-        let classes: BTreeSet<_> = indices.map(|index| matcher.machines()[*index].class).collect();
+        let indices = machine_types.into_iter().filter_map(|name| self.matcher.find_machine(name));
+        let classes: BTreeSet<_> = indices.map(|index| matcher.machines()[index].class).collect();
         let lacks_architecture =
             |class: &MachineClassId| matcher.representative(*class).architecture.is_none();
         if !classes.is_empty() && classes.iter().all(lacks_architecture) {

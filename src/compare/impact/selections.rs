@@ -30,12 +30,12 @@ struct Pair<'c, 'a> {
 impl<'c, 'a> Pair<'c, 'a> {
     /// Returns the first combination that a change names. All of them have the same selection.
     fn find(profile: &'c ProfileRevision<'a>, impact: &Impact<'a>) -> Option<Self> {
-        let machine = profile.machines.get(impact.machine_types.first()?)?;
+        let machine = profile.matcher.find_machine(impact.machine_types.first()?)?;
         let version = profile.versions.get(impact.images.first()?)?;
         let matcher = profile.matcher;
         Some(Self {
             profile,
-            machine: &matcher.machines()[*machine],
+            machine: &matcher.machines()[machine],
             version: &matcher.versions()[*version],
         })
     }
@@ -152,9 +152,10 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
 
     fn is_out_of_service(&self, impact: &Impact<'a>) -> bool {
         let ProfileComparison { new, now, .. } = self.comparison;
-        let mut machines = impact.machine_types.iter().filter_map(|name| new.machines.get(name));
+        let mut machines =
+            impact.machine_types.iter().filter_map(|name| new.matcher.find_machine(name));
         let mut versions = impact.images.iter().filter_map(|version| new.versions.get(version));
-        machines.all(|index| !new.matcher.machines()[*index].is_usable())
+        machines.all(|index| !new.matcher.machines()[index].is_usable())
             || versions.all(|index| new.matcher.current(*index, now) == Classification::Expired)
     }
 
@@ -171,7 +172,8 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
     fn find_default_flavor(&self, impact: &Impact<'a>) -> Option<String> {
         let profile = self.comparison.new;
         let matcher = profile.matcher;
-        let machine = &matcher.machines()[*profile.machines.get(impact.machine_types.first()?)?];
+        let machine =
+            &matcher.machines()[profile.matcher.find_machine(impact.machine_types.first()?)?];
         let request = ImageRequest {
             image: None,
             version: None,
@@ -216,10 +218,10 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         });
         let mut names = pairs.map(Pair::name);
         // A new sibling can lengthen the name of a flavor, or take its old name.
-        if let Some(row) = flavors.map(|(old, _)| &pairing.rows[old])
+        if let Some((row, new)) = flavors.map(|(old, new)| (&pairing.rows[old], new))
             && (!names.is_changed() || matcher.list_distinct_flavors().any(|known| known == row))
         {
-            names.old = matcher.name_row(row);
+            names = matcher.name_pair(Revisions::new(row, &pairs.new.version.flavors[new]));
         }
         if is_same_build || self.keeps_provider_images(impact, pairs.new) {
             return Some(FlavorEffect::Relabeled(names));

@@ -1,13 +1,11 @@
 //! The parts of a comparison that the children of one CloudProfile have in common.
 
-use std::sync::OnceLock;
-
 use super::causes::ProfileComparison;
 use super::compatibility::{MachineTypeGroup, compare_compatibility};
 use super::maps::ComparedMaps;
 use super::revision::classify_capability_changes;
 use super::upgrade_paths::compare_image_paths;
-use super::{Impact, ProfileLoss, ProfileRevision, ReleaseImpact};
+use super::{Impact, ProfileRevision};
 use crate::analysis::forecast::{ImageUseCache, ProfileEdits};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -36,24 +34,12 @@ impl<'a> ImageResults<'a> {
     }
 }
 
-/// The results that do not depend on the Shoots. Profiles that share a merge can use the same instance.
-#[derive(Default)]
-pub(crate) struct SpecResults<'a> {
-    /// Unused if [`SharedResults::images`] is set.
-    pub(super) images: OnceLock<ImageResults<'a>>,
-    /// The changes, and how the new versions differ from their predecessors.
-    pub(super) changes: OnceLock<(Vec<Impact<'a>>, Vec<ReleaseImpact<'a>>)>,
-    pub(super) losses: OnceLock<Vec<ProfileLoss<'a>>>,
-    pub(super) releases: OnceLock<Vec<ReleaseImpact<'a>>>,
-}
-
 /// Searches in a `providerConfig`. Profiles that inherit it can use the same instance.
 pub(crate) type ProviderResults = Revisions<ImageUseCache>;
 
 /// Results that another comparison may already have computed.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct SharedResults<'c, 'a> {
-    pub spec: Option<&'c SpecResults<'a>>,
     pub images: Option<&'c ImageResults<'a>>,
     pub provider: Option<&'c ProviderResults>,
 }

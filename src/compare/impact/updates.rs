@@ -121,8 +121,8 @@ fn explain_update<'a>(
     }
     // A missing machine type breaks maintenance, regardless of the image version.
     if let Some(name) = machine_type
-        && comparison.old.machines.contains_key(name)
-        && !comparison.new.machines.contains_key(name)
+        && comparison.old.has_machine_type(name)
+        && !comparison.new.has_machine_type(name)
     {
         change.entry = Some(ImpactEntry::new(ImpactEntryKind::MachineType, name));
         change.machine_types.push(name);

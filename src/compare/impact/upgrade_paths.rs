@@ -135,7 +135,7 @@ fn compare_dead_ends<'a>(
         let new_version = listed_before.is_none();
         // Adding or removing a machine type is not a change of this version.
         let in_both = |name: &&'a str| {
-            new_version || (old.machines.contains_key(name) && new.machines.contains_key(name))
+            new_version || (old.has_machine_type(name) && new.has_machine_type(name))
         };
         let machines = |dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
             let pools = pools.iter().filter_map(|index| dead_end?.pools.get(*index));

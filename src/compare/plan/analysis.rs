@@ -3,9 +3,8 @@
 use super::dry_run::IsolatedSimulation;
 use super::gaps::missing_profiles::sort_missing_profiles;
 use super::gaps::placeholders::PlaceholderReview;
-use super::gaps::stored_coverage;
 use super::gaps::unreadable_values::find_unreadable_values;
-use super::gaps::{missing_shoots, open_questions, unseen_shoots};
+use super::gaps::{missing_shoots, open_questions, stored_coverage, unseen_shoots};
 use super::new_pools::find_lost_variants;
 use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
@@ -36,6 +35,7 @@ use crate::base::revisions::Revisions;
 use crate::compare::impact::CompareOptions;
 use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
 use crate::compare::plan::hazards::add_hazards;
+use crate::compare::plan::pairs::overrides::{add_override_effects, find_dropped_overrides};
 use crate::gardener::flavor_map::comparison::EditTrust;
 
 /// Owns what the result of [`analyze_pairs`] borrows.
@@ -98,8 +98,9 @@ pub(super) fn analyze_pairs<'a>(
         || !open.is_empty()
         || !paired.pairing_gaps.is_empty();
 
-    let snapshots = Revisions::new(old, new)
+    let mut snapshots = Revisions::new(old, new)
         .map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
+    snapshots.new.dropped = find_dropped_overrides(pairs, exports, settings.now);
     let removed = pairs.iter().filter(|pair| pair.new.is_none()).filter_map(|pair| pair.old);
     let undeleted_shoots =
         deletions::find_remaining_users(removed, exports, &snapshots, settings.now);
@@ -140,6 +141,7 @@ pub(super) fn analyze_pairs<'a>(
     nodes.mark_explained(&mut objects, after);
     recreated.add_edits(&mut objects, settings);
     added_profiles::list_extensions(&mut objects, compared);
+    add_override_effects(&mut objects, compared);
     repeated_errors::drop_risks_of_rejected_images(&mut objects, explained);
     if let Some(dry_run) = dry_run {
         dry_run.drop_refuted_risks(&mut objects);

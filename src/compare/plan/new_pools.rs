@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
 use crate::base::config::Settings;
 use crate::base::config::risk::RiskKind;
@@ -57,7 +57,6 @@ pub(super) fn find_lost_variants<'a>(
         [snapshot],
         &shoots,
         |shoot| [snapshot.nearest_profile(shoot.content).and_then(|found| Some(found.ok()?.item))],
-        MergeSharing::SameProfile,
         |[profile], group| examine_group(group, profile, settings),
     );
     hazards.into_iter().flatten().collect()

@@ -146,7 +146,7 @@ impl ChangeKey {
 pub(crate) fn is_general_default(object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
     object.profile.as_ref().is_some_and(|profile| {
         impact.kind() == ImpactKind::Default
-            && 2 * impact.machine_types.len() > profile.machine_types.len()
+            && 2 * impact.machine_types.len() > profile.machine_types().count()
     })
 }
 

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use crate::base::grouping::group_by_key;
 use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, SelectionOutcome, choose_flavor, traits,
@@ -224,6 +225,11 @@ impl<'t> VersionComparison<'_, 't> {
                 self.explain_switch(machine, old, new)?
             }
         };
+        if let (Selection::Flavor(old), Selection::Flavor(new)) = (before, after) {
+            let names =
+                self.matcher.name_pair(Revisions::new(&rows[old], &self.version.flavors[new]));
+            return Some(FlavorTransition { from: Some(names.old), to: Some(names.new), cause });
+        }
         Some(FlavorTransition {
             from: self.name_selection(machine, before, rows),
             to: self.name_selection(machine, after, &self.version.flavors),

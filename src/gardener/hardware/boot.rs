@@ -15,7 +15,9 @@
 //! - OpenStack: the type has no `Disk`, and neither the pool's `volume` nor the type's `storage`
 //!   gives one.
 
-use std::collections::HashMap;
+use std::sync::Arc;
+
+use foldhash::HashMap;
 
 use super::images::{ImageDescription, ImageFact, ImageIndex};
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
@@ -59,58 +61,55 @@ pub(crate) struct BootLimits {
 pub(crate) struct BootIndex {
     /// The distinct limits, starting with the default.
     limits: Vec<BootLimits>,
-    groups: HashMap<String, usize>,
+    /// The position of each machine type's limits, unless it is the default.
+    groups: Arc<HashMap<String, usize>>,
+    /// The same for all machine types that a project defines.
+    own_groups: HashMap<String, usize>,
+    /// The names of the catalogs that describe the machine types.
+    catalogs: String,
     pub images: ImageIndex,
 }
 
 impl BootIndex {
     pub(crate) fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
         let images = index.index_images(matcher.profile(), matcher.profile());
-        let empty = Self { limits: vec![BootLimits::default()], groups: HashMap::new(), images };
-        empty.add_machine_types(matcher, index, &|_| true)
+        let mut limits = vec![BootLimits::default()];
+        let machines = matcher.machines().iter();
+        let groups = group_machine_types(machines, index, &images, &mut limits);
+        let groups = groups.into_iter().filter(|(_, group)| *group != 0);
+        Self {
+            limits,
+            groups: Arc::new(groups.map(|(name, group)| (name.to_owned(), group)).collect()),
+            own_groups: HashMap::default(),
+            catalogs: index.name_catalogs(),
+            images,
+        }
     }
 
-    /// Returns the index of a merged child, for which only its own machine types are examined.
+    /// Returns the index of a merged child. Only its own machine types are examined, unless it
+    /// changes what is known about the others.
     pub(crate) fn extend(&self, child: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
         let images = index.index_images(child.profile(), child.profile());
-        let inherited = Self { limits: self.limits.clone(), groups: self.groups.clone(), images };
-        inherited.add_machine_types(child, index, &|machine| !machine.machine_type.is_inherited())
-    }
-
-    fn add_machine_types(
-        self,
-        matcher: &Matcher<'_, '_>,
-        index: &HardwareIndex<'_>,
-        is_selected: &dyn Fn(&IndexedMachineType<'_, '_>) -> bool,
-    ) -> Self {
-        let Self { mut limits, mut groups, images } = self;
-        let mut positions = HashMap::new();
-        let machines = matcher.machines().iter();
-        for machine in machines.filter(|machine| machine.nth == 1 && is_selected(machine)) {
-            let name = *machine.machine_type.name;
-            let mut hardware = index.look_up(name);
-            // A pasted example has no provider type, and only Azure's names can be recognized without one.
-            if index.provider.is_empty() {
-                hardware.name = MachineName::parse(azure::NAME, name);
-            }
-            let machine_limits = hardware.find_boot_limits(machine, &images.meanings);
-            if machine_limits == limits[0] {
-                groups.remove(name);
-            } else {
-                let position =
-                    positions.entry(machine_limits).or_insert_with_key(|machine_limits| {
-                        limits.push(machine_limits.clone());
-                        limits.len() - 1
-                    });
-                groups.insert(name.to_owned(), *position);
-            }
+        let catalogs = index.name_catalogs();
+        if images.meanings != self.images.meanings || catalogs != self.catalogs {
+            return Self::new(child, index);
         }
-        Self { limits, groups, images }
+        let mut limits = self.limits.clone();
+        let own = child.machines().iter().filter(|machine| !machine.machine_type.is_inherited());
+        let own_groups = group_machine_types(own, index, &images, &mut limits).into_iter();
+        Self {
+            limits,
+            groups: Arc::clone(&self.groups),
+            own_groups: own_groups.map(|(name, group)| (name.to_owned(), group)).collect(),
+            catalogs,
+            images,
+        }
     }
 
     /// Returns a number that machine types with equal limits share.
     pub(crate) fn group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
-        self.groups.get(*machine.machine_type.name).copied().unwrap_or_default()
+        let name = *machine.machine_type.name;
+        self.own_groups.get(name).or_else(|| self.groups.get(name)).copied().unwrap_or_default()
     }
 
     pub(crate) fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> &BootLimits {
@@ -159,6 +158,32 @@ impl BootIndex {
             compare(&MachineFact::new(&BOOT_PROPERTIES[0], [declared], None)?)
         })
     }
+}
+
+/// Returns the position of each machine type's limits in `limits`, and adds those that it lacks.
+fn group_machine_types<'m, 't: 'm>(
+    machines: impl Iterator<Item = &'m IndexedMachineType<'m, 't>>,
+    index: &HardwareIndex<'_>,
+    images: &ImageIndex,
+    limits: &mut Vec<BootLimits>,
+) -> Vec<(&'t str, usize)> {
+    let mut positions: HashMap<BootLimits, usize> = limits.iter().cloned().zip(0..).collect();
+    let mut groups = Vec::new();
+    for machine in machines.filter(|machine| machine.nth == 1) {
+        let name = *machine.machine_type.name;
+        let mut hardware = index.look_up(name);
+        // A pasted example has no provider type, and only Azure's names can be recognized without one.
+        if index.provider.is_empty() {
+            hardware.name = MachineName::parse(azure::NAME, name);
+        }
+        let machine_limits = hardware.find_boot_limits(machine, &images.meanings);
+        let position = positions.entry(machine_limits).or_insert_with_key(|machine_limits| {
+            limits.push(machine_limits.clone());
+            limits.len() - 1
+        });
+        groups.push((name, *position));
+    }
+    groups
 }
 
 impl MachineFact {

@@ -104,7 +104,7 @@ impl BootProperty {
 }
 
 /// What a capability of a profile describes.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct CapabilityMeaning {
     pub capability: String,
     pub property: Property,

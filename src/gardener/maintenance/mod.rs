@@ -25,9 +25,7 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::normalised;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::pool::impl_detach;
-use crate::base::pool::impl_detach_for_enum;
-use crate::base::pool::{Detach, TextPool};
+use crate::base::pool::{Detach, TextPool, impl_detach, impl_detach_for_enum};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{self, IndexedMachineType, Matcher};
 
@@ -255,8 +253,6 @@ pub struct Maintenance<'m, 'a, 't> {
     kubernetes_by_number: BTreeMap<Version<'static>, usize>,
     /// The kubelet constraint of each image version.
     constraints: Vec<KubeletConstraint>,
-    /// Maps each machine type name to the index of its first occurrence.
-    machines: BTreeMap<&'t str, usize>,
     /// Whether the versions in use count as expired.
     forces_updates: bool,
 }
@@ -400,10 +396,6 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                     .map_or(KubeletConstraint::Any, constraint)
             })
             .collect();
-        let mut machines = BTreeMap::new();
-        for (index, machine) in matcher.machines().iter().enumerate() {
-            machines.entry(*machine.machine_type.name).or_insert(index);
-        }
         Self {
             matcher,
             numbers,
@@ -412,7 +404,6 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             kubernetes_numbers: listed.map(Version::parse).collect(),
             kubernetes_by_number,
             constraints,
-            machines,
             forces_updates: false,
         }
     }
@@ -425,7 +416,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Returns the first machine type with the given name.
     #[must_use]
     pub(crate) fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
-        self.machines.get(name).map(|index| &self.matcher.machines()[*index])
+        self.matcher.find_machine(name).map(|index| &self.matcher.machines()[index])
     }
 
     /// Plans the image updates of all worker pools for a maintenance window at `now`.

@@ -406,7 +406,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         let machine_type = &self.matcher.machines()[machine];
         // If machine type or image names are duplicated, maintenance uses the first.
-        let is_first = self.machines.get(*machine_type.machine_type.name) == Some(&machine)
+        let is_first = machine_type.nth == 1
             && images.iter().position(|other| super::image::is_same_name(*other.name, name))
                 == Some(image);
         let pool = match MaintainedPool::for_machine_type(machine_type, DEFAULT_CRI, in_place) {

@@ -4,32 +4,36 @@ use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Maintenance};
 use crate::gardener::matching::Matcher;
 
-/// Forced updates with and without one version of a profile.
+/// Forced updates with and without some versions of a profile.
 pub(crate) struct TargetRemoval<'m, 'a, 't> {
     before: Maintenance<'m, 'a, 't>,
     after: Maintenance<'m, 'a, 't>,
-    version: String,
+    versions: &'m [&'m str],
 }
 
 impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
-    /// `image` is `None` for a Kubernetes version.
-    pub(crate) fn new(matcher: &'m Matcher<'a, 't>, image: Option<&str>, version: &str) -> Self {
+    /// `image` is `None` for Kubernetes versions.
+    pub(crate) fn new(
+        matcher: &'m Matcher<'a, 't>,
+        image: Option<&str>,
+        versions: &'m [&'m str],
+    ) -> Self {
         let forcing = || Maintenance { forces_updates: true, ..Maintenance::new(matcher) };
         // A version without a number is never a candidate.
         let mut after = forcing();
         for (listed, number) in
             matcher.profile().kubernetes_versions.iter().zip(&mut after.kubernetes_numbers)
         {
-            if image.is_none() && *listed.version == version {
+            if image.is_none() && versions.contains(&*listed.version) {
                 *number = None;
             }
         }
         for (listed, number) in matcher.versions().iter().zip(&mut after.numbers) {
-            if image == Some(*listed.image.name) && *listed.version.version() == version {
+            if image == Some(*listed.image.name) && versions.contains(&*listed.version.version()) {
                 *number = None;
             }
         }
-        Self { before: forcing(), after, version: version.to_owned() }
+        Self { before: forcing(), after, versions }
     }
 
     /// Whether the removal leaves one of the cluster's versions without a target when it expires,
@@ -40,7 +44,7 @@ impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
         let mut outcomes = before.outcomes().zip(after.outcomes());
         let last = find_last_kubernetes(&self.before, cluster.kubernetes, now);
         outcomes.any(|(before, after)| after.fails() && !before.fails())
-            || last != self.version
+            || !self.versions.contains(&last)
                 && last != find_last_kubernetes(&self.after, cluster.kubernetes, now)
     }
 }

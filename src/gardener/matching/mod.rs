@@ -17,7 +17,7 @@ mod regions;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::{
@@ -64,21 +64,21 @@ pub struct Matcher<'a, 't> {
     profile: &'a CloudProfile<'t>,
     vocabulary: Vocabulary<'t>,
     layout: BitLayout<'t>,
-    machines: Arc<[IndexedMachineType<'a, 't>]>,
-    versions: Arc<[IndexedImageVersion<'a, 't>]>,
+    machines: Vec<IndexedMachineType<'a, 't>>,
+    versions: Vec<IndexedImageVersion<'a, 't>>,
     /// One representative of each machine type class, as an index into `machines`.
     machine_classes: Vec<usize>,
     /// One representative of each version class, as an index into `versions`.
     version_classes: Vec<usize>,
     /// Match results by version class, then machine type class. Computed lazily, because a run may
     /// need only a few versions.
-    results: Arc<[OnceLock<Vec<PairCompatibility>>]>,
+    results: Vec<OnceLock<Vec<PairCompatibility>>>,
     /// Match results by worker requirement index, then version class. Empty unless the preview is
     /// enabled.
     worker_results: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
     /// The worker pool requirements applied to all queries, if any.
     demand: Option<WorkerRequirements>,
-    flavor_names: Arc<OnceLock<flavor_names::FlavorNames>>,
+    flavor_names: OnceLock<flavor_names::FlavorNames>,
     projects: Option<Projects<'a, 't>>,
 }
 
@@ -105,7 +105,7 @@ impl IndexedMachineType<'_, '_> {
 }
 
 /// A version of an image.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct IndexedImageVersion<'a, 't> {
     /// The image that the version belongs to.
     pub image: &'a MachineImage<'t>,
@@ -218,10 +218,10 @@ impl<'a, 't> Matcher<'a, 't> {
     pub(crate) fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
             let required = self.layout.machine_row(&demand.capabilities());
-            for machine in Arc::make_mut(&mut self.machines) {
+            for machine in &mut self.machines {
                 machine.row = machine.row.common(&required);
             }
-            self.results = empty_cache(self.version_classes.len()).into();
+            self.results = empty_cache(self.version_classes.len());
             self.demand = Some(demand);
         }
         self
@@ -269,6 +269,11 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn machines(&self) -> &[IndexedMachineType<'a, 't>] {
         &self.machines
+    }
+
+    /// Returns the position of the first machine type with a name.
+    pub(crate) fn find_machine(&self, name: &str) -> Option<usize> {
+        self.profile.machine_types.position(name)
     }
 
     /// Returns the image versions in profile order.

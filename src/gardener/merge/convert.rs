@@ -13,12 +13,12 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 pub fn convert_to_parent_format<'t>(profile: &mut CloudProfile<'t>, vocabulary: &Vocabulary<'t>) {
     if vocabulary.is_empty() {
         versions_mut(profile).for_each(convert_version_to_legacy);
-        for machine_type in &mut profile.machine_types.value {
+        for machine_type in profile.machine_types.value.to_mut() {
             convert_machine_type_to_legacy(machine_type);
         }
     } else {
         versions_mut(profile).for_each(add_flavors);
-        for machine_type in &mut profile.machine_types.value {
+        for machine_type in profile.machine_types.value.to_mut() {
             add_capabilities(machine_type, vocabulary);
         }
     }
@@ -78,5 +78,5 @@ pub(crate) fn architecture_flavor(architecture: Spanned<&str>, at: Span) -> Flav
 pub(crate) fn versions_mut<'p, 't>(
     profile: &'p mut CloudProfile<'t>,
 ) -> impl Iterator<Item = &'p mut MachineImageVersion<'t>> {
-    profile.machine_images.value.iter_mut().flat_map(|image| &mut image.versions.value)
+    profile.machine_images.value.iter_mut().flat_map(|image| image.versions.value.to_mut())
 }

@@ -1,11 +1,13 @@
 //! Merges lists by key, keeping the parent's order, appending new entries and recording origins.
 
 use std::collections::{HashMap, HashSet};
+use std::hash::Hash;
 
 use super::lifecycle::override_version;
 use crate::base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion,
 };
+use crate::base::model::shared_list::{Named, SharedList};
 use crate::base::release::GardenerRelease;
 
 /// The origin of a merged entry.
@@ -71,21 +73,20 @@ impl EntryProvenance {
 
 /// Merges `child` into `list` by key, and returns the provenance of each entry. For duplicates in
 /// the parent, the last entry wins. Duplicates in the child are applied cumulatively.
-fn merge_by_key<'c, 't, T: Clone + 'c, P>(
-    list: &mut Vec<T>,
+fn merge_by_key<'c, T: Named + 'c, P>(
+    list: &mut SharedList<T>,
     child: impl IntoIterator<Item = &'c T>,
-    key: impl Fn(&T) -> &'t str,
     new_provenance: impl Fn(&T, EntryProvenance) -> P,
-    combine: impl Fn(&mut T, &mut P, &T),
+    override_entry: impl Fn(&mut T, &mut P, &T),
 ) -> Vec<P> {
-    keep_last_duplicates(list, &key);
+    if list.has_duplicates() {
+        keep_last_duplicates(list.to_mut(), |entry| entry.name().to_owned());
+    }
     let mut provenance: Vec<P> =
         list.iter().map(|entry| new_provenance(entry, EntryProvenance::Parent)).collect();
-    let mut positions: HashMap<&str, usize> = list.iter().map(&key).zip(0..).collect();
     for entry in child {
-        let index = *positions.entry(key(entry)).or_insert(list.len());
-        if index < list.len() {
-            combine(&mut list[index], &mut provenance[index], entry);
+        if let Some(index) = list.position(entry.name()) {
+            override_entry(list.edit(index), &mut provenance[index], entry);
         } else {
             list.push(entry.clone());
             provenance.push(new_provenance(entry, EntryProvenance::Child));
@@ -94,13 +95,24 @@ fn merge_by_key<'c, 't, T: Clone + 'c, P>(
     provenance
 }
 
+/// Merges into one of the short lists, which a project copies.
+fn merge_into_copy<T: Named, R>(
+    list: &mut Vec<T>,
+    merge: impl FnOnce(&mut SharedList<T>) -> R,
+) -> R {
+    let mut merged = SharedList::from(std::mem::take(list));
+    let provenance = merge(&mut merged);
+    *list = std::mem::take(merged.to_mut());
+    provenance
+}
+
 /// Deduplicates by key, keeping the last entry at the position of the first.
-pub(crate) fn keep_last_duplicates<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
-    let keys: HashSet<&str> = list.iter().map(&key).collect();
+pub(crate) fn keep_last_duplicates<T, K: Hash + Eq>(list: &mut Vec<T>, key: impl Fn(&T) -> K) {
+    let keys: HashSet<K> = list.iter().map(&key).collect();
     if keys.len() == list.len() {
         return;
     }
-    let mut positions: HashMap<&str, usize> = HashMap::new();
+    let mut positions: HashMap<K, usize> = HashMap::new();
     for entry in std::mem::take(list) {
         let index = *positions.entry(key(&entry)).or_insert(list.len());
         match list.get_mut(index) {
@@ -119,33 +131,28 @@ pub(super) fn merge_lists<'t>(
     let kubernetes = &mut profile.kubernetes_versions.value;
     MergeProvenance {
         kubernetes: match child.filter(|child| child.has_kubernetes) {
-            Some(child) => {
-                merge_kubernetes_versions(kubernetes, &child.kubernetes_versions, release)
-            }
+            Some(child) => merge_into_copy(kubernetes, |list| {
+                merge_kubernetes_versions(list, &child.kubernetes_versions, release)
+            }),
             // The parent's list is unchanged, including duplicates.
             None => vec![MergedEntry::new(EntryProvenance::Parent); kubernetes.len()],
         },
-        machine_images: merge_images(
-            &mut profile.machine_images.value,
-            child.map_or(&[][..], |child| &child.machine_images),
-            release,
-        ),
+        machine_images: merge_into_copy(&mut profile.machine_images.value, |list| {
+            merge_images(list, child.map_or(&[][..], |child| &child.machine_images), release)
+        }),
         machine_types: replace_by_name(
             &mut profile.machine_types.value,
-            child.map_or(&[][..], |child| &child.machine_types),
-            |machine_type| *machine_type.name,
+            child.iter().flat_map(|child| child.machine_types.iter()),
         ),
-        volume_types: replace_by_name(
-            &mut profile.volume_types.value,
-            child.map_or(&[][..], |child| &child.volume_types),
-            |volume_type| *volume_type.name,
-        ),
+        volume_types: merge_into_copy(&mut profile.volume_types.value, |list| {
+            replace_by_name(list, child.iter().flat_map(|child| child.volume_types.iter()))
+        }),
     }
 }
 
 /// Overrides expiration dates and lifecycles. Versions that the parent lacks are ignored.
 fn merge_kubernetes_versions<'t>(
-    list: &mut Vec<ExpirableVersion<'t>>,
+    list: &mut SharedList<ExpirableVersion<'t>>,
     child: &[ExpirableVersion<'t>],
     release: GardenerRelease,
 ) -> Vec<MergedEntry> {
@@ -154,7 +161,6 @@ fn merge_kubernetes_versions<'t>(
     merge_by_key(
         list,
         child.iter().filter(|entry| in_parent.contains(key(entry))),
-        key,
         |_, source| MergedEntry::new(source),
         |merged, provenance, version| {
             override_version(merged, version, release);
@@ -164,7 +170,7 @@ fn merge_kubernetes_versions<'t>(
 }
 
 fn merge_images<'t>(
-    list: &mut Vec<MachineImage<'t>>,
+    list: &mut SharedList<MachineImage<'t>>,
     child: &[MachineImage<'t>],
     release: GardenerRelease,
 ) -> Vec<ImageEntry> {
@@ -172,15 +178,9 @@ fn merge_images<'t>(
         source,
         versions: vec![MergedEntry::new(source); image.versions.len()],
     };
-    merge_by_key(
-        list,
-        child,
-        |image| *image.name,
-        new_provenance,
-        |merged, provenance, image| {
-            merge_image(merged, provenance, image, release);
-        },
-    )
+    merge_by_key(list, child, new_provenance, |merged, provenance, image| {
+        merge_image(merged, provenance, image, release);
+    })
 }
 
 fn merge_image<'t>(
@@ -207,14 +207,13 @@ fn merge_image<'t>(
 }
 
 fn merge_image_versions<'t>(
-    list: &mut Vec<MachineImageVersion<'t>>,
-    child: &[MachineImageVersion<'t>],
+    list: &mut SharedList<MachineImageVersion<'t>>,
+    child: &SharedList<MachineImageVersion<'t>>,
     release: GardenerRelease,
 ) -> Vec<MergedEntry> {
     merge_by_key(
         list,
         child,
-        |version| *version.version(),
         |_, source| MergedEntry::new(source),
         |merged, provenance, version| {
             if replaces_parent_version(version) {
@@ -240,15 +239,13 @@ pub(crate) fn replaces_parent_version(version: &MachineImageVersion<'_>) -> bool
 }
 
 /// Merges a list whose entries are replaced as a whole.
-fn replace_by_name<'t, T: Clone>(
-    list: &mut Vec<T>,
-    child: &[T],
-    name: impl Fn(&T) -> &'t str,
+pub(crate) fn replace_by_name<'c, T: Named + 'c>(
+    list: &mut SharedList<T>,
+    child: impl IntoIterator<Item = &'c T>,
 ) -> Vec<MergedEntry> {
     merge_by_key(
         list,
         child,
-        name,
         |_, source| MergedEntry::new(source),
         |merged, provenance, entry| {
             merged.clone_from(entry);

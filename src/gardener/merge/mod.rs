@@ -11,6 +11,7 @@ mod lifecycle;
 mod list;
 mod prepare;
 mod render;
+mod size;
 mod stored;
 mod verbs;
 
@@ -20,10 +21,10 @@ pub(crate) use changes::{
 pub use convert::convert_to_parent_format;
 pub(crate) use convert::{architecture_flavor, architecture_only, versions_mut};
 pub(crate) use lifecycle::{find_expiration, find_replaced_expiration, is_complete_override};
-pub(crate) use list::keep_last_duplicates;
 pub(crate) use list::{
     EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, replaces_parent_version,
 };
+pub(crate) use list::{keep_last_duplicates, replace_by_name};
 pub use prepare::DroppedVersions;
 pub use prepare::PreviousState;
 pub use prepare::apply_defaults;
@@ -32,6 +33,7 @@ pub use render::RawObject;
 pub(crate) use render::array_or_null;
 pub use render::render;
 pub(crate) use render::render_alone;
+pub(crate) use size::{measure_alone, measure_difference};
 pub(crate) use stored::stored;
 pub(crate) use verbs::{Verb, verbs};
 
@@ -52,14 +54,43 @@ pub struct MergeResult<'t> {
     pub sources: MergeProvenance,
 }
 
-pub(crate) fn merge_in<'t>(
-    release: GardenerRelease,
-    parent: CloudProfile<'t>,
-    child: &CloudProfile<'t>,
-) -> MergeResult<'t> {
-    let mut merged = overlay_in(release, parent, child);
-    fill_architectures(&mut merged.profile, &mut merged.sources);
-    merged
+/// A stored CloudProfile that projects are merged into. The merges share its entries.
+#[derive(Clone, Debug)]
+pub(crate) struct MergeBase<'t> {
+    profile: CloudProfile<'t>,
+    alone: CloudProfile<'t>,
+    /// Whether the last merge step has nothing to add to its machine types.
+    has_architectures: bool,
+}
+
+impl<'t> MergeBase<'t> {
+    pub(crate) fn new(profile: CloudProfile<'t>) -> Self {
+        let MergeResult { profile: alone, sources } = alone(&profile);
+        let has_architectures = !sources.machine_types.iter().any(|entry| entry.filled);
+        Self { profile, alone, has_architectures }
+    }
+
+    /// The merged spec of an empty NamespacedCloudProfile.
+    pub(crate) fn alone(&self) -> &CloudProfile<'t> {
+        &self.alone
+    }
+
+    pub(crate) fn merge(
+        &self,
+        release: GardenerRelease,
+        child: &CloudProfile<'t>,
+    ) -> MergeResult<'t> {
+        let mut merged = overlay_in(release, self.profile.clone(), child);
+        let machine_types = &merged.profile.machine_types;
+        // Removing duplicates moves the entries, so that none of them counts as the project's own.
+        let positions = if self.has_architectures && !self.profile.machine_types.has_duplicates() {
+            machine_types.own_positions().collect()
+        } else {
+            (0..machine_types.len()).collect()
+        };
+        fill_architectures(&mut merged, positions);
+        merged
+    }
 }
 
 pub(crate) fn overlay_in<'t>(
@@ -79,38 +110,43 @@ pub(crate) fn overlay_in<'t>(
 #[must_use]
 pub(crate) fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
-    let mut sources = list::merge_lists(&mut profile, None, GardenerRelease::default());
-    fill_architectures(&mut profile, &mut sources);
-    MergeResult { profile, sources }
+    let sources = list::merge_lists(&mut profile, None, GardenerRelease::default());
+    let positions = (0..profile.machine_types.len()).collect();
+    let mut merged = MergeResult { profile, sources };
+    fill_architectures(&mut merged, positions);
+    merged
 }
 
-/// Defaults the legacy architectures of all entries, including the parent's, as the last merge
-/// step.
-fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvenance) {
+/// Defaults the legacy architectures of all versions and of the machine types at `positions`, including
+/// the parent's, as the last merge step.
+fn fill_architectures(merged: &mut MergeResult<'_>, positions: Vec<usize>) {
+    let MergeResult { profile, sources } = merged;
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-    for (machine_type, entry) in
-        profile.machine_types.value.iter_mut().zip(&mut sources.machine_types)
-    {
+    let machine_types = &mut profile.machine_types.value;
+    for position in positions {
         // A capability whose only value is the empty string is treated as unset.
-        let determined = architecture::resolve_for_machine_type(machine_type, &vocabulary)
-            .filter(|name| !name.is_empty());
-        if determined.is_none() || machine_type.architecture.is_none() {
-            let span = machine_type.architecture.span;
-            machine_type.architecture =
-                Spanned::new(Some(determined.unwrap_or(DEFAULT_ARCHITECTURE)), span);
-            entry.filled = true;
+        let determined =
+            architecture::resolve_for_machine_type(&machine_types[position], &vocabulary)
+                .filter(|name| !name.is_empty());
+        if determined.is_none() || machine_types[position].architecture.is_none() {
+            machine_types.edit(position).architecture.value =
+                Some(determined.unwrap_or(DEFAULT_ARCHITECTURE));
+            sources.machine_types[position].filled = true;
         }
     }
-    let entries = sources.machine_images.iter_mut().flat_map(|image| &mut image.versions);
-    for (version, entry) in versions_mut(profile).zip(entries) {
-        if version.architectures.is_empty() {
-            let mut architectures = architecture::list_for_flavors(version, &vocabulary);
-            if architectures.is_empty() {
-                let span = version.architectures.span;
-                architectures = vec![Spanned::new(DEFAULT_ARCHITECTURE, span)];
+    for (image, entries) in profile.machine_images.value.iter_mut().zip(&mut sources.machine_images)
+    {
+        for (position, entry) in entries.versions.iter_mut().enumerate() {
+            if image.versions[position].architectures.is_empty() {
+                let version = image.versions.value.edit(position);
+                let mut architectures = architecture::list_for_flavors(version, &vocabulary);
+                if architectures.is_empty() {
+                    let span = version.architectures.span;
+                    architectures = vec![Spanned::new(DEFAULT_ARCHITECTURE, span)];
+                }
+                version.architectures.value = architectures;
+                entry.filled = true;
             }
-            version.architectures.value = architectures;
-            entry.filled = true;
         }
     }
 }

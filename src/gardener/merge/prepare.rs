@@ -94,7 +94,7 @@ impl DroppedVersions {
         for image_versions in self.versions.chunk_by(|a, b| a.0 == b.0) {
             if let Some(image) = profile.machine_images.value.get_mut(image_versions[0].0) {
                 let removed = image_versions.iter().map(|(_, index)| *index);
-                remove_indices(&mut image.versions.value, removed);
+                remove_indices(image.versions.value.to_mut(), removed);
             }
         }
         remove_indices(&mut profile.machine_images.value, self.images.iter().copied());
@@ -171,7 +171,7 @@ pub(crate) fn version_list(image: Option<usize>) -> FieldPath {
 
 /// Defaults `usable` to true for machine types and volume types, as the API server does.
 pub fn apply_defaults(profile: &mut CloudProfile<'_>) {
-    for machine_type in &mut profile.machine_types.value {
+    for machine_type in profile.machine_types.value.to_mut() {
         machine_type.usable.value.get_or_insert(true);
     }
     for volume_type in &mut profile.volume_types.value {

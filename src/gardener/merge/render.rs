@@ -28,7 +28,17 @@ pub fn render(
     parent: RawObject<'_>,
     child: RawObject<'_>,
 ) -> Map<String, Json> {
-    let mut spec = render_spec(&merged.profile, parent, child);
+    render_without(merged, parent, child, &[])
+}
+
+/// Like [`render`], without some fields of the parent.
+pub(super) fn render_without(
+    merged: &MergeResult<'_>,
+    parent: RawObject<'_>,
+    child: RawObject<'_>,
+    omitted: &[&str],
+) -> Map<String, Json> {
+    let mut spec = render_spec(&merged.profile, parent, child, omitted);
     if let Some(added) = child.text("caBundle") {
         let bundle = format!("{}{added}", parent.text("caBundle").unwrap_or_default());
         spec.insert("caBundle".to_owned(), Json::from(bundle));
@@ -51,20 +61,22 @@ pub fn render(
 /// defaulted architectures (see [`super::alone`]).
 #[must_use]
 pub(crate) fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
-    render_spec(&parent.profile, raw, raw)
+    render_spec(&parent.profile, raw, raw, &[])
 }
 
 /// The parent's spec with the lists of the merged profile.
-fn render_spec(
+pub(super) fn render_spec(
     profile: &CloudProfile<'_>,
     parent: RawObject<'_>,
     child: RawObject<'_>,
+    omitted: &[&str],
 ) -> Map<String, Json> {
     // The spec is a Go struct, so it is serialized even if the manifest omits it.
     let mut spec = type_at(&["spec"]).map_or_else(Map::new, |schema_type| match parent.spec() {
         Some(node) => {
             let purpose = SerializationPurpose::Print;
             let replaced = ["kubernetes", "machineImages", "machineTypes", "providerConfig"];
+            let replaced = [&replaced, omitted].concat();
             canonical::object_to_json_without(parent.tree, node, schema_type, purpose, &replaced)
         }
         None => canonical::omitted_object_to_json(schema_type, SerializationPurpose::Print),

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::{self, Capabilities};
 use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::shared_list::{Named, SharedList};
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -69,7 +70,7 @@ pub struct ProviderImage<'t> {
     /// The span of the list element's first field.
     pub at: Span,
     pub name: Spanned<&'t str>,
-    pub versions: Spanned<Vec<ProviderVersion<'t>>>,
+    pub versions: Spanned<SharedList<ProviderVersion<'t>>>,
     /// Whether `versions` is present, even if empty.
     pub lists_versions: bool,
 }
@@ -156,7 +157,13 @@ impl<'t> ProviderImages<'t> {
     }
 
     pub(super) fn versions_mut(&mut self) -> impl Iterator<Item = &mut ProviderVersion<'t>> {
-        self.images.value.iter_mut().flat_map(|image| &mut image.versions.value)
+        self.images.value.iter_mut().flat_map(|image| image.versions.value.to_mut())
+    }
+}
+
+impl Named for ProviderVersion<'_> {
+    fn name(&self) -> &str {
+        self.version.value
     }
 }
 
@@ -167,7 +174,7 @@ impl<'t> ProviderImage<'t> {
         let versions =
             node.field("versions").optional_list(|node| ProviderVersion::read(node, fields));
         let lists_versions = versions.is_some();
-        let versions = Spanned::new(versions.value.unwrap_or_default(), versions.span);
+        let versions = Spanned::new(versions.value.unwrap_or_default().into(), versions.span);
         Self { at: node.at(), name: node.field("name").string(), versions, lists_versions }
     }
 

@@ -35,7 +35,7 @@ pub(crate) fn overwrite_flavors<'t>(
         let Some(&image_index) = images.get(*image.name) else {
             continue;
         };
-        let versions = &mut core.machine_images.value[image_index].versions.value;
+        let versions = core.machine_images.value[image_index].versions.value.to_mut();
         for (version, entries) in image.group_by_version() {
             if let Some(&index) = positions.get(&(image_index, version))
                 && let Some(flavors) = derive(&entries)

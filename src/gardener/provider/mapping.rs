@@ -83,7 +83,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
         let empty_image = ProviderImage {
             at: config.at,
             name: Spanned::new("", config.at),
-            versions: Spanned::new(Vec::new(), config.at),
+            versions: Spanned::new(Vec::new(), config.at).into(),
             lists_versions: false,
         };
         let layout = BitLayout::new(vocabulary);

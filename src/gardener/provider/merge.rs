@@ -11,7 +11,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
-use crate::gardener::merge::{array_or_null, keep_last_duplicates};
+use crate::gardener::merge::{array_or_null, keep_last_duplicates, replace_by_name};
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{
     MachineType, ProviderImage, ProviderImages, ProviderVersion,
@@ -52,9 +52,10 @@ pub(crate) fn merge_images<'t>(
             continue;
         };
         let versions = &mut images[index].versions.value;
-        versions.extend(image.versions.value);
         if merge == VersionMergeStrategy::ByVersion {
-            keep_last_duplicates(versions, |version| *version.version);
+            replace_by_name(versions, &image.versions.value);
+        } else {
+            image.versions.iter().for_each(|version| versions.push(version.clone()));
         }
     }
     let name = |machine_type: &MachineType<'t>| *machine_type.name;

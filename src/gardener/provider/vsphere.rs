@@ -79,7 +79,7 @@ fn read_regional_images<'t>(provider_images: &mut ProviderImages<'t>, config: Cu
         let name = region.field("name").string();
         let mut images =
             region.field("machineImages").list(|image| ProviderImage::read(image, &FIELDS)).value;
-        for version in images.iter_mut().flat_map(|image| &mut image.versions.value) {
+        for version in images.iter_mut().flat_map(|image| image.versions.value.to_mut()) {
             *version = to_regional_entry(version, name);
         }
         images

@@ -28,7 +28,6 @@ pub struct ProfileCatalog<'a> {
     pub identity: CatalogIdentity<'a>,
     pub now: Time,
     pub(super) release: GardenerRelease,
-    machines: BTreeMap<&'a str, usize>,
     images: BTreeMap<&'a str, usize>,
     versions: BTreeMap<(&'a str, &'a str), usize>,
     volume_types: BTreeMap<&'a str, usize>,
@@ -87,9 +86,6 @@ impl<'a> ProfileCatalog<'a> {
             identity,
             now,
             release,
-            machines: index_by_key(
-                profile.machine_types.iter().map(|machine_type| *machine_type.name),
-            ),
             images: index_by_key(profile.machine_images.iter().map(|image| *image.name)),
             versions: index_by_key(versions.iter().map(key)),
             volume_types: index_by_key(
@@ -132,7 +128,7 @@ impl<'a> ProfileCatalog<'a> {
     /// Returns the index of a machine type.
     #[must_use]
     pub(crate) fn machine(&self, name: &str) -> Option<usize> {
-        self.machines.get(name).copied()
+        self.matcher.find_machine(name)
     }
 
     #[must_use]

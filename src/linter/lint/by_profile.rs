@@ -3,7 +3,7 @@
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::Preview;
 use crate::base::model::object::ObjectKind;
@@ -31,9 +31,8 @@ pub(super) fn lint_by_profile<'a, R: Send>(
         }
     };
     let mut others = lint(&others, &unmerged.matchers(preview), &report).into_iter();
-    let sharing = MergeSharing::SameProfile;
     let find_profiles = |item: &&DecodedObject<'a>| finder.find_profiles(item);
-    let merged = visit_merged([snapshot; 2], &shoots, find_profiles, sharing, |profiles, group| {
+    let merged = visit_merged([snapshot; 2], &shoots, find_profiles, |profiles, group| {
         let matchers = finder.find_positions(group[0]).into_iter().zip(profiles);
         let matchers = matchers.filter_map(|(position, profile)| {
             Some((position?, (profile?, profile?.matcher(preview))))

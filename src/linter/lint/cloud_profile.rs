@@ -101,7 +101,7 @@ fn build_stored_profile<'a>(
     settings: &Settings,
 ) -> CloudProfile<'a> {
     let mut stored = profile.clone();
-    stored.machine_types.value.extend_from_slice(added);
+    stored.machine_types.value.to_mut().extend_from_slice(added);
     effective::canonicalise(&mut stored, false);
     if settings.preview.worker_capabilities {
         worker::add_to(&mut stored);

@@ -30,7 +30,7 @@ pub(super) fn collect_project_entries<'a>(
             let mut spec = NamespacedCloudProfile::read(item.cursor().elsewhere()).spec;
             merge::apply_defaults(&mut spec);
             merge::convert_to_parent_format(&mut spec, vocabulary);
-            for machine in spec.machine_types.value {
+            for machine in spec.machine_types.value.to_mut().drain(..) {
                 let values = list_values(&machine.capabilities);
                 if known_types.insert((
                     *machine.name,

@@ -123,7 +123,9 @@ fn with_architectures<'p, 'a>(
     }
     let mut shown = profile.clone();
     for (image, stored) in shown.machine_images.value.iter_mut().zip(stored.machine_images.iter()) {
-        for (version, stored) in image.versions.value.iter_mut().zip(stored.versions.iter()) {
+        for (version, stored) in
+            image.versions.value.to_mut().iter_mut().zip(stored.versions.iter())
+        {
             version.architectures.clone_from(&stored.architectures);
         }
     }

@@ -105,7 +105,7 @@ pub(super) fn kubernetes_versions<'a, 't: 'a>(
     let VisitScope { profile, part, .. } = scope.into();
     let spec = part.root();
     let kubernetes = spec.field("kubernetes");
-    visit_list(part, &kubernetes.field("versions"), &profile.kubernetes_versions, &mut visit);
+    visit_list(part, &kubernetes.field("versions"), profile.kubernetes_versions.iter(), &mut visit);
 }
 
 /// Visits each image whose name and update strategy are validated.
@@ -184,7 +184,7 @@ pub(super) fn machine_types<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    visit_list(part, &part.root().field("machineTypes"), &profile.machine_types, &mut visit);
+    visit_list(part, &part.root().field("machineTypes"), profile.machine_types.iter(), &mut visit);
 }
 
 /// Visits the first machine type of each name. The API server does not validate duplicates further.
@@ -214,14 +214,14 @@ pub(super) fn validated_volume_types<'a, 't: 'a>(
 }
 
 /// Visits the entries of a list other than the images, if `part` has such lists.
-fn visit_list<'a, T>(
+fn visit_list<'a, T: 'a>(
     part: ValidatedPart<'_>,
     path: &Path<'_>,
-    entries: &'a [T],
+    entries: impl IntoIterator<Item = &'a T>,
     visit: &mut dyn FnMut(&Path<'_>, &'a T),
 ) {
     if part.has_all_lists() {
-        for (index, entry) in entries.iter().enumerate() {
+        for (index, entry) in entries.into_iter().enumerate() {
             visit(&path.index(index), entry);
         }
     }

@@ -2,12 +2,12 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::edit::ObjectEditor;
-use crate::ops::editing::{expiration_date, find_version};
+use crate::ops::editing::find_version;
 use crate::ops::retire::deprecate_version;
 
 #[derive(Clone, Default)]
@@ -41,7 +41,8 @@ pub(super) fn plan_deprecations(
 ) -> Deprecations {
     let mut versions = Vec::new();
     for name in superseded_versions(spec, entry, now) {
-        let current = find_version(spec, EntryKey { name, ..entry }).and_then(expiration_date);
+        let current =
+            find_version(spec, EntryKey { name, ..entry }).and_then(ExpirableVersion::expiration);
         let date = expiration.filter(|date| current.is_none_or(|current| *date <= current));
         versions.push((name.to_owned(), date));
     }

@@ -18,9 +18,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Place;
 use crate::compare::verdict::Assessment;
 use crate::edit::{Fragment, ObjectEditor};
-use crate::ops::editing::{
-    AssessmentStorage, EditError, EditedFiles, expiration_date, locate_entry,
-};
+use crate::ops::editing::{AssessmentStorage, EditError, EditedFiles, locate_entry};
 use crate::ops::retire::build_stages;
 
 /// A request to make a version that a profile already lists `supported`.
@@ -70,7 +68,7 @@ impl Promotion<'_> {
         let span = promoted.version.span;
         let related = RelatedChanges {
             action: if self.is_preview() {
-                VersionAction::Promote { expiration: expiration_date(self.version) }
+                VersionAction::Promote { expiration: self.version.expiration() }
             } else {
                 VersionAction::Keep
             },

@@ -2,9 +2,7 @@
 
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
 
 /// The position of an entry in its list.
 pub(in crate::ops) struct EntryLocation<'t> {
@@ -57,13 +55,4 @@ pub(in crate::ops) fn find_version<'p, 't>(
     entry: EntryKey<'_>,
 ) -> Option<&'p ExpirableVersion<'t>> {
     sibling_versions(spec, entry).find(|version| *version.version == entry.name)
-}
-
-/// The date at which a version expires.
-pub(in crate::ops) fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
-    version
-        .transitions()
-        .into_iter()
-        .find(|(_, to)| *to == Classification::Expired)
-        .map(|(date, _)| date)
 }

@@ -7,7 +7,7 @@ mod selection;
 
 use std::collections::BTreeMap;
 
-pub(super) use entries::{EntryLocation, expiration_date, find_version, locate_entry};
+pub(super) use entries::{find_version, locate_entry};
 pub(crate) use families::ProfileFamilies;
 pub(crate) use review::{
     EditObstacle, ReviewRequest, ReviewStorage, find_broken_maintenance, find_rejections,

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::expiration_date;
 use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
 use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
 use crate::analysis::{Manifests, Snapshot, messages};
@@ -221,9 +220,7 @@ pub(crate) fn list_edit_targets(
             is_namespaced,
             entries: names.into_iter().map(str::to_owned).collect(),
             expiration_dates: sibling_versions(spec, entry)
-                .filter_map(|version| {
-                    Some(((*version.version).to_owned(), expiration_date(version)?))
-                })
+                .filter_map(|version| Some(((*version.version).to_owned(), version.expiration()?)))
                 .collect(),
             is_incomplete: may_list(item, entry),
         });

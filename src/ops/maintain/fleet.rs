@@ -11,7 +11,7 @@ use super::{
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileObjects, SHOOT_RELEVANT_FIELDS,
@@ -76,7 +76,6 @@ pub(crate) fn simulate_shoots<'v, 'a>(
         [snapshot],
         &shoots,
         |(_, profile)| [profile.as_ref().ok().map(|profile| profile.item)],
-        MergeSharing::EqualChildren,
         |[profile], group| simulate_group(group, profile, snapshot, validated, options),
     );
     let profiles = snapshot.list_shoot_profiles().map(DecodedObject::object_id).collect();
@@ -219,7 +218,7 @@ fn remove_invalid_upgrades<'a>(
 ) -> (EffectiveProfile<'a>, Vec<UnknownAnswer>) {
     let mut profile = effective.profile.clone();
     let unknown = errors.remove_invalid_upgrades(&mut profile);
-    (EffectiveProfile { profile, artifacts: effective.artifacts.clone(), ..*effective }, unknown)
+    (effective.with_spec(profile), unknown)
 }
 
 /// Builds the calendar of each profile, or says which error it depends on.

@@ -387,7 +387,7 @@ pub struct ProfileForecast<'a> {
 }
 
 /// A version without an upgrade path.
-#[derive(Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonStuck")]
 pub struct MissingUpgradePath<'a> {

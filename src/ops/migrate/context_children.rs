@@ -8,7 +8,7 @@ use super::pairs::{
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::messages::image_version;
 use crate::base::config::Settings;
 use crate::base::revisions::{Revisions, Side};
@@ -53,7 +53,6 @@ pub(super) fn find_changed_children(
         [&snapshots.old, &snapshots.new],
         positions,
         |position| [Side::Old, Side::New].map(|side| find_profile(side, *position)),
-        MergeSharing::EqualChildren,
         |[old, new], group| {
             let comparison = Revisions::new(old, new)
                 .transpose()

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::json;
 
 use crate::base::model::cloudprofile::Capability;
+use crate::base::model::shared_list::SharedList;
 use crate::base::yaml::{NodeId, Tree};
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ItemMerge, SourceLayout};
 use crate::gardener::capability::ARCHITECTURE;
@@ -43,7 +44,7 @@ pub(super) struct MigratedImage<'t> {
 
 pub(super) fn migrate_image<'t, 'w>(
     layout: SourceLayout<'_>,
-    versions: &[ProviderVersion<'t>],
+    versions: &SharedList<ProviderVersion<'t>>,
     (list, items): (NodeId, &[NodeId]),
     requirements: impl Fn(&str) -> FlavorRequirements<'w>,
 ) -> MigratedImage<'t> {

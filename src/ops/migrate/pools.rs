@@ -7,7 +7,7 @@ use super::suggest::CapabilitySuggestion;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::messages::{self, artifacts};
 use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::resolution::prepared::PreparedProfile;
@@ -211,7 +211,6 @@ fn resolve_shoots<'f>(
         [&snapshot],
         &shoots,
         |(item, _)| [find_readable_profile(item)],
-        MergeSharing::SameProfile,
         |[profile], group| {
             let matcher = profile.map(|profile| profile.matcher(Preview::default()));
             let prepared = profile

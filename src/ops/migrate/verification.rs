@@ -9,7 +9,7 @@ use super::pairs::{
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
@@ -18,8 +18,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::progress::Step;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
-use crate::linter::lint::LintOutcome;
-use crate::linter::lint::SearchBudget;
+use crate::linter::lint::{LintOutcome, SearchBudget};
 use crate::linter::rules::size::client_side_apply;
 use crate::ops::lint::LintFiles;
 
@@ -215,7 +214,6 @@ pub(super) fn verify_migrations(
         [&snapshots.old, &snapshots.new],
         &Vec::from_iter(0..requests.len()),
         |index| Side::BOTH.map(|side| find_profile(side, *index)),
-        MergeSharing::SameProfile,
         |profiles, group| group.iter().map(|index| verify(**index, profiles)).collect(),
     )
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::profile_errors::{ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, ProfileObjects, SHOOT_RELEVANT_FIELDS,
@@ -153,7 +153,6 @@ pub(crate) fn resolve_fleet<'v, 'a>(
         [snapshot],
         &located,
         |(_, profile)| [Some(profile.item)],
-        MergeSharing::SameProfile,
         |[profile], group| match profile {
             Some(profile) => resolve_group(profile, group),
             None => group.iter().map(|_| None).collect(),

@@ -1,18 +1,19 @@
 //! The Shoots that use a retired entry, and their profiles before and after the edit.
 
+use std::cell::OnceCell;
 use std::collections::HashMap;
 
 use super::usage::EntryUsage;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::profile_errors::{AnswerKind, ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::{Preview, Settings};
 use crate::base::revisions::{Revisions, Side};
-use crate::linter::lint::validate_profiles;
+use crate::linter::lint::{ValidatedProfiles, validate_profiles};
 
 /// The Shoots that use the entry, and whose maintenance can be simulated.
 pub(crate) struct AffectedShoots<'s, 'a> {
@@ -31,6 +32,28 @@ pub struct AffectedShoot<'a> {
     pub control_plane: bool,
     /// The worker pools that use the entry.
     pub pools: Vec<&'a str>,
+}
+
+/// Validates the edited profile and those of the affected Shoots once, for all retired entries.
+pub(super) struct ProfileValidation<'s, 'a> {
+    /// The edited profile comes first.
+    profiles: Vec<Revisions<&'a DecodedObject<'a>>>,
+    settings: &'s Settings,
+    results: Revisions<OnceCell<ValidatedProfiles<'a>>>,
+}
+
+impl<'s, 'a> ProfileValidation<'s, 'a> {
+    pub(super) fn new<'u>(
+        edited: Revisions<&'a DecodedObject<'a>>,
+        shoots: impl Iterator<Item = &'u AffectedShoot<'a>>,
+        settings: &'s Settings,
+    ) -> Self
+    where
+        'a: 'u,
+    {
+        let profiles = [edited].into_iter().chain(shoots.map(|shoot| shoot.profiles)).collect();
+        Self { profiles, settings, results: Revisions::default() }
+    }
 }
 
 impl<'s, 'a> AffectedShoots<'s, 'a> {
@@ -67,11 +90,10 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
     /// An error that the edit itself corrects, such as a second supported version, does not count.
     pub(super) fn list_unknown_answers(
         &self,
-        profiles: Revisions<&'a DecodedObject<'a>>,
+        validation: &ProfileValidation<'_, 'a>,
         entry: EntryKey<'_>,
-        settings: &Settings,
     ) -> Vec<UnknownAnswer> {
-        let list = |side| self.list_unknown_in(side, profiles[side], entry, settings);
+        let list = |side| self.list_unknown_in(side, validation, entry);
         // The positions must be those of the files as they are.
         let answers = list(Side::Old);
         if answers.is_empty() || list(Side::New).is_empty() { Vec::new() } else { answers }
@@ -80,9 +102,8 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
     fn list_unknown_in(
         &self,
         side: Side,
-        profile: &'a DecodedObject<'a>,
+        validation: &ProfileValidation<'_, 'a>,
         entry: EntryKey<'_>,
-        settings: &Settings,
     ) -> Vec<UnknownAnswer> {
         let (kind, image) = match entry.what {
             EntryKind::KubernetesVersion => (AnswerKind::Kubernetes, None),
@@ -90,9 +111,11 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
             _ => return Vec::new(),
         };
         let snapshot = self.snapshots[side];
-        let used = self.shoots.iter().map(|shoot| shoot.profiles[side]);
-        let validated = validate_profiles(snapshot, [profile].into_iter().chain(used), settings);
-        let errors = validated.errors_of(profile);
+        let settings = validation.settings;
+        let profiles = validation.profiles.iter().map(|profiles| profiles[side]);
+        let validated = validation.results[side]
+            .get_or_init(|| validate_profiles(snapshot, profiles, settings));
+        let errors = validated.errors_of(validation.profiles[0][side]);
         if let Some(error) = errors.for_successors(image, entry.name) {
             return vec![UnknownAnswer::new(kind, image, error)];
         }
@@ -102,7 +125,6 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
             [snapshot],
             &shoots,
             |shoot| [Some(shoot.profiles[side])],
-            MergeSharing::SameProfile,
             |[merged], group| {
                 let matcher = merged.map(|merged| (merged, merged.matcher(Preview::default())));
                 let prepared = matcher

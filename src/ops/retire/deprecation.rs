@@ -9,7 +9,7 @@ use crate::base::model::lifecycle::{Classification, classification_rank};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::edit::{Fragment, FragmentEntry, ObjectEditor, block_list};
-use crate::ops::editing::{expiration_date, find_version, locate_entry};
+use crate::ops::editing::{find_version, locate_entry};
 
 /// Whether a machine type has `usable: false`.
 pub(super) fn is_unusable(spec: &CloudProfile<'_>, name: &str) -> bool {
@@ -29,37 +29,32 @@ pub(super) fn name_span(spec: &CloudProfile<'_>, entry: EntryKey<'_>) -> Span {
     }
 }
 
-/// Returns the file with the version expiring on `date`, or the machine type marked as unusable.
+/// Lets a version expire on `date`, or marks a machine type as unusable.
 pub(super) fn deprecate_entry(
+    editor: &mut ObjectEditor<'_>,
     item: &DecodedObject<'_>,
-    spec: &CloudProfile<'_>,
     entry: EntryKey<'_>,
     date: Time,
     now: Time,
-) -> Option<String> {
-    let mut editor = ObjectEditor::new(item)?;
-    if entry.what == EntryKind::MachineType {
-        let path = locate_entry(spec, entry)?.path();
-        let map = item.find_node(&path)?;
-        let value = Fragment::Flow(json!(false));
-        editor.set(&path, map, "usable", value, ("name", false))?;
-    } else {
-        deprecate_version(&mut editor, item, entry, Some(date), now)?;
+) -> Option<()> {
+    if entry.what != EntryKind::MachineType {
+        return deprecate_version(editor, item, entry, Some(date), now);
     }
-    editor.finish()
+    let path = locate_entry(item.body.profile()?, entry)?.path();
+    let value = Fragment::Flow(json!(false));
+    editor.set(&path, item.find_node(&path)?, "usable", value, ("name", false))
 }
 
-/// Returns the file with a new date in an override, which cannot have its own classification.
+/// Sets a new date in an override, which cannot have its own classification.
 pub(super) fn set_expiration_date(
+    editor: &mut ObjectEditor<'_>,
     item: &DecodedObject<'_>,
     entry: EntryKey<'_>,
     date: Time,
-) -> Option<String> {
-    let mut editor = ObjectEditor::new(item)?;
+) -> Option<()> {
     let path = locate_entry(item.body.profile()?, entry)?.path();
     let value = Fragment::Flow(json!(date.to_string()));
-    editor.set(&path, item.find_node(&path)?, "expirationDate", value, ("version", false))?;
-    editor.finish()
+    editor.set(&path, item.find_node(&path)?, "expirationDate", value, ("version", false))
 }
 
 /// Deprecates a version. Without a `date`, its current expiration date is kept.
@@ -76,7 +71,7 @@ pub(crate) fn deprecate_version(
     let version = find_version(spec, entry)?;
     let mut set = |name, value, after| editor.set(&path, map, name, value, (after, false));
     if uses_lifecycle(spec, entry, version) {
-        let stages = retirement_stages(version, date.or(expiration_date(version)), now);
+        let stages = retirement_stages(version, date.or(version.expiration()), now);
         return set("lifecycle", stages, "version");
     }
     let classification = version.classification.value;

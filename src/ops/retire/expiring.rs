@@ -7,7 +7,8 @@ use crate::base::config::Settings;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::source::Sources;
-use crate::ops::editing::{EditedFiles, expiration_date, find_version};
+use crate::edit::ObjectEditor;
+use crate::ops::editing::{EditedFiles, find_version};
 
 /// The default notice period of 90 days, in seconds.
 pub(crate) const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
@@ -36,12 +37,12 @@ pub(crate) fn with_expiration_date(
     }
     let version = find_version(spec, entry)?;
     let now = settings.now;
-    if expiration_date(version).is_some()
-        || version.classification_at(now) == Classification::Expired
-    {
+    if version.expiration().is_some() || version.classification_at(now) == Classification::Expired {
         return None;
     }
-    let text = deprecation::deprecate_entry(item, spec, entry, date, now)?;
+    let mut editor = ObjectEditor::new(item)?;
+    deprecation::deprecate_entry(&mut editor, item, entry, date, now)?;
+    let text = editor.finish()?;
     let edited = EditedFiles::new(sources, [(item.file, text.as_str())]);
     edited.new_errors(files, settings).is_empty().then_some(text)
 }

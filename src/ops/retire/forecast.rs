@@ -2,7 +2,7 @@
 
 use super::{AffectedShoots, Retirement};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::Preview;
@@ -95,7 +95,6 @@ impl AffectedShoots<'_, '_> {
             [old, new],
             &self.shoots,
             |shoot| [Some(shoot.profiles.old), Some(shoot.profiles.new)],
-            MergeSharing::SameProfile,
             |[before, after], group| {
                 let Some(profiles) = Revisions::new(before, after).transpose() else {
                     return group.iter().map(|_| None).collect();

@@ -2,6 +2,7 @@
 //! accepts, and the resulting maintenance updates.
 
 mod affected_shoots;
+mod combined_edit;
 mod deprecation;
 mod expiring;
 mod forecast;
@@ -18,7 +19,7 @@ pub(crate) use affected_shoots::AffectedShoots;
 pub(super) use deprecation::{build_stages, deprecate_version};
 pub(crate) use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 pub(crate) use forecast::{ShootOutlook, UserForecast};
-pub(crate) use plan::plan_retirement;
+pub(crate) use plan::{PlanOutcome, plan_retirements};
 pub(crate) use removal::EntryRemoval;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
@@ -151,10 +152,18 @@ pub struct Retirement<'a> {
     pub(crate) unknown: Vec<UnknownAnswer>,
 }
 
+impl RetirementState {
+    fn is_before_expiration(self) -> bool {
+        matches!(self, Self::Announce | Self::Wait(_))
+    }
+}
+
 impl Retirement<'_> {
     /// The files that the next edit changes, with their new text.
     pub(crate) fn edited_texts(&self) -> impl Iterator<Item = (FileId, &str)> {
-        next_edit::list_texts(self.profile.file, self.text.as_deref(), self.removal.as_ref())
+        let removed = self.removal.iter().flat_map(|removal| removal.texts.iter().flatten());
+        let deprecated = self.text.as_deref().map(|text| (self.profile.file, text));
+        deprecated.into_iter().chain(removed.map(|(file, text)| (*file, text.as_str())))
     }
 
     /// The errors that the next edit introduces.
@@ -164,7 +173,7 @@ impl Retirement<'_> {
 
     /// Whether the notice period has not ended, or not even begun.
     pub(crate) fn is_before_expiration(&self) -> bool {
-        matches!(self.state, RetirementState::Announce | RetirementState::Wait(_))
+        self.state.is_before_expiration()
     }
 
     /// The end of the notice period, unless it has passed.
@@ -221,10 +230,13 @@ pub fn retire<T>(
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
-    plan_retirement(inputs, request, (!request.replaces, None), settings, |plan, _, _| {
-        report(&plan)
+    let mut report = Some(report);
+    let mut result = None;
+    plan_retirements(inputs, &[request], (!request.replaces, None), settings, &mut |plan, _, _| {
+        result = report.take().map(|report| report(&plan));
     })
-    .map_err(|error| error.to_string())
+    .map_err(|error| error.to_string())?;
+    Ok(result.expect("one entry is always reported"))
 }
 
 /// The spec of a CloudProfile.

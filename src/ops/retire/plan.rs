@@ -1,5 +1,9 @@
 //! Assembles a retirement plan: the next edit, and its effect on maintenance.
 
+use std::collections::HashMap;
+
+use super::affected_shoots::ProfileValidation;
+use super::combined_edit::CombinedEdit;
 use super::next_edit::NextEdit;
 use super::selection::{find_parent, require_unambiguous, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
@@ -14,7 +18,7 @@ use crate::analysis::resolution::references::shoots_near;
 use crate::analysis::reused_bindings::link_reused_bindings;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::config::{Preview, Settings};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
@@ -24,31 +28,45 @@ use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::ops::editing::{
-    AssessmentStorage, EditError, expiration_date, find_broken_maintenance, find_rejections,
-    find_version,
+    AssessmentStorage, EditError, find_broken_maintenance, find_rejections, find_version,
 };
 use crate::ops::maintain::{self, MissingUpgradePath};
 
-/// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
-/// [`Retirement::shoots`] is left empty, because it would keep every merged profile.
-pub(crate) fn plan_retirement<T>(
+/// Whether [`plan_retirements`] has reported the plans.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PlanOutcome {
+    Reported,
+    /// The edit of several entries has a problem. Planning them one by one shows which has caused it.
+    PlanSeparately {
+        allow_removal: bool,
+    },
+}
+
+/// Receives the plan of each entry.
+type ReportPlan<'r> =
+    &'r mut dyn FnMut(Retirement<'_>, &AffectedShoots<'_, '_>, Option<&Assessment<'_>>);
+
+/// Like [`super::retire`], for entries of one list. Their edits are validated and compared as one.
+/// Without `allow_removal`, an unused entry is deprecated instead.
+pub(crate) fn plan_retirements(
     inputs: EditInputs<'_>,
-    request: RetireRequest<'_>,
-    (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
+    requests: &[RetireRequest<'_>],
+    (mut allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
-    report: impl FnOnce(Retirement<'_>, &AffectedShoots<'_, '_>, Option<&Assessment<'_>>) -> T,
-) -> Result<T, EditError> {
+    report: ReportPlan<'_>,
+) -> Result<PlanOutcome, EditError> {
     let sources = inputs.sources;
-    let entry = request.entry;
+    let first = requests[0];
+    let is_version = first.entry.what != EntryKind::MachineType;
     let now = settings.now;
     let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let mut uses = snapshot.uses(now);
-    if entry.what != EntryKind::MachineType {
+    if is_version {
         uses.mark_maintenance_targets(&snapshot, now);
     }
-    let profile = select_profile(&uses.profiles, request, inputs)?;
+    let profile = select_profile(&uses.profiles, first, inputs)?;
     require_unambiguous(profile, &snapshot, inputs)?;
     let item = profile.item;
     let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
@@ -56,95 +74,140 @@ pub(crate) fn plan_retirement<T>(
     let merged = parent
         .and_then(|_| snapshot.profile_for(item).ok())
         .map_or(spec, |effective| &effective.profile);
-    let usage = EntryUsage::new(&snapshot, profile, entry);
-    let mut edit = NextEdit::new(item, spec, parent, &usage, request, allow_removal, settings);
-    let edited = edit.validate(item, sources, &files, settings);
-    let version = find_version(merged, entry);
-    let classification = version.map(|version| version.classification_at(now));
-    let is_removable = edit.state == RetirementState::Removable && !edit.is_override;
-    let is_unannounced_removal = is_removable
-        && edit.removal.is_some()
-        && classification
-            .is_some_and(|current| current.is_active() && current != Classification::Deprecated);
+    let usages: Vec<_> =
+        requests.iter().map(|request| EntryUsage::new(&snapshot, profile, request.entry)).collect();
+    let decide = |allow_removal| -> Vec<NextEdit<'_>> {
+        let entries = requests.iter().zip(&usages);
+        entries
+            .map(|(request, usage)| {
+                NextEdit::new(item, spec, parent, usage, *request, allow_removal, now)
+            })
+            .collect()
+    };
+    let mut edits = decide(allow_removal);
+    // While one patch version is in its notice period, the others remain as upgrade targets.
+    if is_version && edits.len() > 1 && edits.iter().any(|edit| edit.state.is_before_expiration()) {
+        allow_removal = false;
+        edits = decide(allow_removal);
+    }
+    let validated =
+        CombinedEdit { profile: item, parent, edits: &edits, settings }.validate(sources, &files);
+    let lost_upgrade_paths = find_lost_upgrade_paths(profile, &edits, &snapshot, now);
+    let mut storage = AssessmentStorage::default();
+    let assessment = (!validated.files.copies.is_empty())
+        .then(|| validated.files.assess(inputs.inputs, policy, settings, &mut storage));
+    if edits.len() > 1
+        && (validated.texts.is_none()
+            || !validated.rejections.is_empty()
+            || validated.remaining_errors > 0
+            || !lost_upgrade_paths.is_empty()
+            || assessment.as_ref().is_some_and(is_harmful))
+    {
+        return Ok(PlanOutcome::PlanSeparately { allow_removal });
+    }
 
-    let deprecated = edit.text.as_ref().and_then(|_| edited.parse().pop());
-    let new_files = files.iter().map(|file| match &deprecated {
-        Some(new) if file.file == item.file => new,
-        _ => file,
-    });
+    let deprecates = edits.iter().any(|edit| edit.state == RetirementState::Announce);
+    let deprecated = if deprecates { validated.files.parse() } else { Vec::new() };
+    let copies: HashMap<_, _> = validated.files.copies.keys().zip(&deprecated).collect();
+    let new_files = files.iter().map(|file| copies.get(&file.file).copied().unwrap_or(file));
     let new_manifests = Manifests::with_preview(new_files, [], Preview::default())
         .with_shoot_form(ShootForm::Stored);
-    let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
+    let new_snapshot = new_manifests.snapshot(&validated.files.sources, &settings.provider_rules);
     // A manifest may refer to a profile that its stored Shoot does not use yet.
     link_reused_bindings(&new_snapshot);
-    let lost_upgrade_paths = if is_removable {
-        find_lost_upgrade_paths(profile, entry, &snapshot, now)
-    } else {
-        Vec::new()
-    };
-    let (affected, skipped) = AffectedShoots::new(&usage, Revisions::new(&snapshot, &new_snapshot));
-    let old_items = &snapshot.input.items;
-    let new_items = &new_snapshot.input.items;
-    let index = old_items.iter().position(|old| old.is_same_object(item));
-    // The removal of an unused entry forces no update.
-    let new_item = index.and_then(|index| new_items.get(index));
-    let unknown = new_item.filter(|_| edit.removal.is_none()).map_or_else(Vec::new, |new_item| {
-        affected.list_unknown_answers(Revisions::new(item, new_item), entry, settings)
-    });
+    let index = snapshot.input.items.iter().position(|old| old.is_same_object(item));
+    let new_item = index.and_then(|index| new_snapshot.input.items.get(index));
     let effective = new_item.and_then(|new_item| new_snapshot.profile_for(new_item).ok());
-    let others = list_other_versions(merged, entry, now);
+    let stuck = effective
+        .filter(|_| is_version)
+        .map_or_else(Vec::new, |effective| missing_upgrade_paths(effective, now));
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
-    let retirement = Retirement {
-        sources: &edited.sources,
-        profile: item,
-        entry,
-        place: Place { file: item.file, span: deprecation::name_span(spec, entry) },
-        classification,
-        expires: version.and_then(expiration_date),
-        is_editable: edit.is_possible(),
-        state: edit.state,
-        date: edit.date,
-        until: edit.until,
-        text: edit.text,
-        refused: edit.rejections,
-        lost: edit.lost_comments,
-        removal: edit.removal,
-        errors: edit.existing_errors,
-        remaining: edit.remaining_errors,
-        shoots: affected.shoots.clone(),
-        unjudged: skipped,
-        is_open: usage.is_uncertain(),
-        children: usage.children,
-        dangling: usage.orphaned_shoots,
-        hides_users: usage.hides_users,
-        untold: usage.unreadable_fields,
-        knows_shoots: usage.knows_shoots,
-        may_be_used: usage.may_be_used,
-        is_maintenance_target: usage.is_maintenance_target,
-        hides_objects: snapshot.input.hides_users(),
-        is_highest: classification.is_some_and(|current| current == Classification::Supported)
-            && is_highest_version(entry.name, &others),
-        are_elsewhere: uses.shoots > 0 && nearby_shoot.is_none(),
-        others,
-        stuck: effective
-            .map_or_else(Vec::new, |effective| missing_upgrade_paths(effective, entry, now)),
-        diff: None,
-        lost_upgrade_paths,
-        is_override: edit.is_override,
-        profile_shoots: profile.shoots.len(),
-        is_unannounced_removal,
-        failing_shoots: Vec::new(),
-        breaks_maintenance: false,
-        needs_force: false,
-        projects: Projects::new(&files),
-        unknown,
-    };
-    if edited.copies.is_empty() {
-        return Ok(report(retirement, &affected, None));
+    let projects = Projects::new(&files);
+    let mut lost_comments = validated.lost_comments.clone();
+    let snapshots = Revisions::new(&snapshot, &new_snapshot);
+    let users: Vec<_> = usages.iter().map(|usage| AffectedShoots::new(usage, snapshots)).collect();
+    let validation = new_item.map(|new_item| {
+        let shoots = users.iter().flat_map(|(affected, _)| &affected.shoots);
+        ProfileValidation::new(Revisions::new(item, new_item), shoots, settings)
+    });
+    for ((edit, usage), (affected, skipped)) in edits.iter().zip(usages).zip(users) {
+        let entry = edit.request.entry;
+        let (text, removal) = validated.describe(edit, item);
+        let version = find_version(merged, entry);
+        let classification = version.map(|version| version.classification_at(now));
+        let is_unannounced_removal = edit.removes_offer()
+            && removal.is_some()
+            && classification.is_some_and(|current| {
+                current.is_active() && current != Classification::Deprecated
+            });
+        // The removal of an unused entry forces no update.
+        let validation = validation.as_ref().filter(|_| removal.is_none());
+        let unknown = validation
+            .map_or_else(Vec::new, |validation| affected.list_unknown_answers(validation, entry));
+        let others = list_other_versions(merged, entry, now);
+        let retirement = Retirement {
+            sources: &validated.files.sources,
+            profile: item,
+            entry,
+            place: Place { file: item.file, span: deprecation::name_span(spec, entry) },
+            classification,
+            expires: version.and_then(ExpirableVersion::expiration),
+            is_editable: validated.texts.is_some(),
+            state: edit.state,
+            date: edit.date,
+            until: edit.until,
+            text,
+            refused: if removal.is_some() { Vec::new() } else { validated.rejections.clone() },
+            lost: std::mem::take(&mut lost_comments),
+            removal,
+            errors: validated.existing_errors,
+            remaining: validated.remaining_errors,
+            shoots: affected.shoots.clone(),
+            unjudged: skipped,
+            is_open: usage.is_uncertain(),
+            children: usage.children,
+            dangling: usage.orphaned_shoots,
+            hides_users: usage.hides_users,
+            untold: usage.unreadable_fields,
+            knows_shoots: usage.knows_shoots,
+            may_be_used: usage.may_be_used,
+            is_maintenance_target: usage.is_maintenance_target,
+            hides_objects: snapshot.input.hides_users(),
+            is_highest: classification.is_some_and(|current| current == Classification::Supported)
+                && is_highest_version(entry.name, &others),
+            are_elsewhere: uses.shoots > 0 && nearby_shoot.is_none(),
+            others,
+            stuck: stuck
+                .iter()
+                .filter(|missing| {
+                    (missing.image.unwrap_or_default(), missing.version)
+                        == (entry.image, entry.name)
+                })
+                .cloned()
+                .collect(),
+            diff: None,
+            lost_upgrade_paths: lost_upgrade_paths.clone(),
+            is_override: edit.is_override,
+            profile_shoots: profile.shoots.len(),
+            is_unannounced_removal,
+            failing_shoots: Vec::new(),
+            breaks_maintenance: false,
+            needs_force: false,
+            projects: projects.clone(),
+            unknown,
+        };
+        match &assessment {
+            Some(assessment) if retirement.edited_texts().next().is_some() => {
+                report(add_assessment(retirement, assessment), &affected, Some(assessment));
+            }
+            _ => report(retirement, &affected, None),
+        }
     }
-    let mut storage = AssessmentStorage::default();
-    let assessment = edited.assess(inputs.inputs, policy, settings, &mut storage);
-    Ok(report(add_assessment(retirement, &assessment), &affected, Some(&assessment)))
+    Ok(PlanOutcome::Reported)
+}
+
+fn is_harmful(assessment: &Assessment<'_>) -> bool {
+    find_broken_maintenance(assessment).is_some() || find_rejections(assessment).next().is_some()
 }
 
 /// Completes a plan with the effects of its next edit.
@@ -161,14 +224,10 @@ fn add_assessment<'a>(plan: Retirement<'a>, assessment: &Assessment<'a>) -> Reti
 
 fn missing_upgrade_paths<'a>(
     effective: &EffectiveProfile<'a>,
-    entry: EntryKey<'_>,
     now: Time,
 ) -> Vec<MissingUpgradePath<'a>> {
     let matcher = Matcher::new(&effective.profile);
-    let image = (entry.what != EntryKind::KubernetesVersion).then_some(entry.image);
-    maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now)
-        .filter(|missing| (missing.image, missing.version) == (image, entry.name))
-        .collect()
+    maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now).collect()
 }
 
 /// Whether a version is higher than all others.

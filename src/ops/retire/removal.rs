@@ -1,6 +1,6 @@
-//! Removes an entry from a CloudProfile or its NamespacedCloudProfiles.
+//! Removes entries from a CloudProfile or its NamespacedCloudProfiles.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::image_locations::find_version_lists;
@@ -8,9 +8,9 @@ use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
-use crate::edit::{ObjectEditor, finish_all};
+use crate::edit::ObjectEditor;
 use crate::gardener::provider::Provider;
-use crate::ops::editing::{EntryLocation, locate_entry};
+use crate::ops::editing::locate_entry;
 
 /// The removal of an entry from objects.
 #[derive(Debug)]
@@ -23,36 +23,19 @@ pub struct EntryRemoval {
     pub remaining: usize,
 }
 
-/// Removes an entry and its `providerConfig` mappings from profiles. Returns the edited files.
-/// `is_inherited` is whether their parent keeps the image.
-pub(super) fn remove_entry(
-    items: &[&DecodedObject<'_>],
-    entry: EntryKey<'_>,
-    provider: Option<&'static Provider>,
-    is_inherited: bool,
-) -> Option<BTreeMap<FileId, String>> {
-    let mut editors: BTreeMap<FileId, Vec<ObjectEditor<'_>>> = BTreeMap::new();
-    for item in items {
-        let editor = prepare_removal(item, entry, provider, is_inherited)?;
-        editors.entry(item.file).or_default().push(editor);
-    }
-    editors.into_iter().map(|(file, editors)| Some((file, finish_all(&editors)?))).collect()
-}
-
-/// Removes a machine type from a CloudProfile, its zones and its `providerConfig`. Returns the
-/// edited file.
-pub(super) fn remove_with_references(
+/// Removes the `removed` machine types from the zones and the `providerConfig` of a CloudProfile.
+pub(super) fn remove_references(
+    editor: &mut ObjectEditor<'_>,
     item: &DecodedObject<'_>,
-    entry: EntryKey<'_>,
-) -> Option<BTreeMap<FileId, String>> {
-    let mut editor = prepare_removal(item, entry, None, false)?;
+    removed: &HashSet<&str>,
+) -> Option<()> {
     let mut remove = |list: FieldPath, names: &[Spanned<&str>]| {
         let indices: Vec<usize> =
-            (0..names.len()).filter(|index| *names[*index] == entry.name).collect();
+            (0..names.len()).filter(|index| removed.contains(*names[*index])).collect();
         if indices.is_empty() {
             Some(())
         } else if indices.len() < names.len() {
-            remove_items(&mut editor, item, &list, &indices, false)
+            remove_items(editor, item, &list, &indices, false)
         } else {
             let map = list.parent()?;
             editor.remove(&map, item.find_node(&map)?, list.last_name())
@@ -66,20 +49,29 @@ pub(super) fn remove_with_references(
     }
     let settings = item.cursor().field("spec").field("providerConfig").field("machineTypes");
     let names = settings.list(|machine| machine.field("name").string());
-    remove("spec.providerConfig.machineTypes".into(), &names)?;
-    Some(BTreeMap::from([(item.file, editor.finish()?)]))
+    remove("spec.providerConfig.machineTypes".into(), &names)
 }
 
-/// Prepares the removal from one object.
-fn prepare_removal<'i>(
-    item: &'i DecodedObject<'_>,
-    entry: EntryKey<'_>,
+/// Removes entries of one list, and their `providerConfig` mappings. `is_inherited` is whether the
+/// object's parent keeps their image.
+pub(super) fn remove_entries(
+    editor: &mut ObjectEditor<'_>,
+    item: &DecodedObject<'_>,
+    entries: &[EntryKey<'_>],
     provider: Option<&Provider>,
     is_inherited: bool,
-) -> Option<ObjectEditor<'i>> {
-    let EntryLocation { list, index, .. } = locate_entry(item.body.profile()?, entry)?;
-    let mut editor = ObjectEditor::new(item)?;
-    remove_items(&mut editor, item, &list, &[index], is_inherited)?;
+) -> Option<()> {
+    let Some(entry) = entries.first() else {
+        return Some(());
+    };
+    let spec = item.body.profile()?;
+    let list = locate_entry(spec, *entry)?.list;
+    let mut indices = Vec::new();
+    for entry in entries {
+        indices.push(locate_entry(spec, *entry).filter(|location| location.list == list)?.index);
+    }
+    indices.sort_unstable();
+    remove_items(editor, item, &list, &indices, is_inherited)?;
     let lists = match provider {
         Some(provider) if entry.what == EntryKind::ImageVersion => {
             find_version_lists(item, &provider.fields, entry.image)
@@ -89,12 +81,12 @@ fn prepare_removal<'i>(
     for list in lists {
         let versions = list.versions.iter().enumerate();
         let indices: Vec<usize> = versions
-            .filter(|(_, listed)| listed.version == entry.name)
+            .filter(|(_, listed)| entries.iter().any(|entry| listed.version == entry.name))
             .map(|(position, _)| position)
             .collect();
-        remove_items(&mut editor, item, &list.path, &indices, false)?;
+        remove_items(editor, item, &list.path, &indices, false)?;
     }
-    Some(editor)
+    Some(())
 }
 
 /// Removes list items. If the list becomes empty, it is removed too, along with an image or a

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{Region, Zone};
+use crate::base::model::shared_list::SharedList;
 use crate::gardener::matching::{Matcher, count_occurrence};
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
@@ -106,7 +107,10 @@ fn build_columns<'t>(
     merge_equal(columns, expand, TableColumn::append)
 }
 
-fn list_zones<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailability<'p, 't>> {
+fn list_zones<'p, 't>(
+    regions: &'p SharedList<Region<'t>>,
+    kind: TableKind,
+) -> Vec<ZoneAvailability<'p, 't>> {
     let mut zones = Vec::new();
     let mut counts = BTreeMap::new();
     for (region_index, region) in regions.iter().enumerate() {

@@ -36,7 +36,7 @@ impl<'r, 't> TableRequest<'r, 't> {
     ) -> Vec<Result<ProfileTable<'t>, TableFailure>> {
         let mut core = Cow::Borrowed(&profile.profile);
         if !patterns.is_empty() {
-            let regions = &mut core.to_mut().regions.value;
+            let regions = core.to_mut().regions.value.to_mut();
             regions.retain(|region| filter::matches_any(patterns, *region.name));
             if regions.is_empty() {
                 let flags = filter::format_flags("--region", patterns);
@@ -51,8 +51,8 @@ impl<'r, 't> TableRequest<'r, 't> {
         }
         let core = core.to_mut();
         let mut tables = Vec::new();
-        for region in std::mem::take(&mut core.regions.value) {
-            core.regions.value = vec![region];
+        for region in std::mem::take(core.regions.value.to_mut()) {
+            core.regions.value = vec![region].into();
             tables.push(self.build_validated(core, true, |request, core| {
                 request.build_for_region(profile, core).map_err(TableError::Empty)
             }));
@@ -105,7 +105,7 @@ impl<'r, 't> TableRequest<'r, 't> {
             return Err(EmptyTable { what: "available machine type", flags });
         }
         let mut offered = core.clone();
-        offered.machine_types.value.retain(|machine| is_offered(*machine.name));
+        offered.machine_types.value.to_mut().retain(|machine| is_offered(*machine.name));
         let (catalog, unknown_images) = match index_images(profile, &offered) {
             Ok(catalog) => (Some(catalog), None),
             Err(_) if self.style != TableStyle::Data && profile.catalog().is_some() => {

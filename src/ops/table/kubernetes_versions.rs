@@ -9,7 +9,6 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
-use crate::ops::editing::expiration_date;
 
 /// A Kubernetes version. It applies to all regions.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -35,7 +34,7 @@ pub(super) fn list_kubernetes_versions<'t>(
         .map(|version| KubernetesVersionDetails {
             version: *version.version,
             classification: version.classification_at(now).as_str(),
-            expires: expiration_date(version),
+            expires: version.expiration(),
         })
         .collect();
     versions.stable_sort_by_key(|details| Reverse(Version::parse(details.version)));

@@ -158,7 +158,8 @@ fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
 #[ignore = "needs kustomize"]
 fn a_named_base_is_built_with_each_of_its_overlays() {
     let dir = open("overlays");
-    for command in ["table base/profile.yaml", "maintain drafts/api.yaml --with base/profile.yaml"] {
+    for command in ["table base/profile.yaml", "maintain drafts/api.yaml --with base/profile.yaml"]
+    {
         let (code, output, messages) = run(&dir, &format!("{command} {NOW}"));
         assert_eq!(code, 0, "{command}: {messages}");
         for landscape in ["dev", "live"] {

@@ -40,11 +40,11 @@ fn defaulted<'a>(item: &'a DecodedObject<'a>) -> CloudProfile<'a> {
 fn without_architectures<'a>(profile: &CloudProfile<'a>) -> CloudProfile<'a> {
     let mut profile = profile.clone();
     for version in
-        profile.machine_images.value.iter_mut().flat_map(|image| &mut image.versions.value)
+        profile.machine_images.value.iter_mut().flat_map(|image| image.versions.value.to_mut())
     {
         version.architectures.value.clear();
     }
-    for machine_type in &mut profile.machine_types.value {
+    for machine_type in profile.machine_types.value.to_mut() {
         machine_type.architecture.value = None;
     }
     profile
@@ -86,7 +86,7 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                 let mut reversed = child.clone();
                 reversed.kubernetes_versions.value.reverse();
                 reversed.machine_images.value.reverse();
-                reversed.machine_types.value.reverse();
+                reversed.machine_types.value.to_mut().reverse();
                 reversed.volume_types.value.reverse();
                 let names = |profile: &CloudProfile<'_>| -> Vec<String> {
                     let kubernetes = profile

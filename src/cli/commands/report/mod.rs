@@ -5,7 +5,7 @@ mod site;
 mod validation_gaps;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::messages::pluralize;
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
@@ -119,7 +119,6 @@ fn write_report(
         [snapshot],
         &pages,
         |(item, ..)| [Some(*item)],
-        MergeSharing::SameProfile,
         |[merged], group| {
             let rows = group.iter().map(|(item, verdict, file)| {
                 let profile = snapshot

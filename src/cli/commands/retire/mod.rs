@@ -21,9 +21,9 @@ use crate::input::landscapes::find_unevaluated_mentions;
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::input::values::{self, TimeArg};
 use crate::ops::editing::{EditTarget, list_edit_targets};
-use crate::ops::retire::AffectedShoots;
 use crate::ops::retire::{
-    DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, plan_retirement,
+    AffectedShoots, DEFAULT_NOTICE_SECONDS, EditInputs, PlanOutcome, RetireRequest, Retirement,
+    plan_retirements,
 };
 use crate::output::views::retire::{
     Notifications, PlanGroups, RetireReport, describe_unbootable_targets,
@@ -156,38 +156,50 @@ impl RetireRun<'_, '_> {
         let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target);
         let requests =
             target.map_or_else(|| vec![request], |target| expand_prefix(request, target));
+        if requests.is_empty() {
+            return Ok(());
+        }
         let original = EditInputs { sources: &loaded.sources, inputs: &inputs, asked: primary };
-        // While one patch version is in its notice period, the others remain as upgrade targets.
-        let needs_notice = |request: &RetireRequest<'_>| {
-            let options = (true, None);
-            let settings = &loaded.settings;
-            plan_retirement(original, *request, options, settings, |plan, _, _| {
-                plan.is_before_expiration()
-            })
-            .unwrap_or(false)
-        };
-        let are_independent = requests.len() == 1 || request.entry.what == EntryKind::MachineType;
-        let allow_removal =
-            !request.replaces && (are_independent || !requests.iter().any(needs_notice));
-        for request in requests {
-            let current = EditInputs { sources: &self.edits.sources.clone(), ..original };
-            let is_valid = plan_retirement(
-                current,
-                request,
-                (allow_removal, Some(landscape_policy(loaded))),
-                &loaded.settings,
-                |plan, shoots, assessment| {
-                    self.add_plan(&plan, shoots, assessment, io)?;
-                    CliResult::Ok(plan.new_errors().is_empty())
-                },
-            )
-            .map_err(CliError::operation)??;
-            // The remaining patch versions would only repeat the error.
-            if !is_valid && !self.args.force {
-                break;
+        let allow_removal = !request.replaces;
+        let (outcome, _) = self.retire_entries(original, &requests, allow_removal, io)?;
+        if let PlanOutcome::PlanSeparately { allow_removal } = outcome {
+            for request in requests {
+                let (_, is_valid) = self.retire_entries(original, &[request], allow_removal, io)?;
+                // The remaining patch versions would only repeat the error.
+                if !is_valid && !self.args.force {
+                    break;
+                }
             }
         }
         Ok(())
+    }
+
+    /// Plans one edit on top of the earlier ones. Also returns whether it is free of new errors.
+    fn retire_entries(
+        &mut self,
+        original: EditInputs<'_>,
+        requests: &[RetireRequest<'_>],
+        allow_removal: bool,
+        io: &mut Io<'_>,
+    ) -> CliResult<(PlanOutcome, bool)> {
+        let loaded = self.loaded;
+        let current = EditInputs { sources: &self.edits.sources.clone(), ..original };
+        let mut is_valid = true;
+        let mut result = Ok(());
+        let outcome = plan_retirements(
+            current,
+            requests,
+            (allow_removal, Some(landscape_policy(loaded))),
+            &loaded.settings,
+            &mut |plan, shoots, assessment| {
+                is_valid &= plan.new_errors().is_empty();
+                if result.is_ok() {
+                    result = self.add_plan(&plan, shoots, assessment, io);
+                }
+            },
+        );
+        result?;
+        Ok((outcome.map_err(CliError::operation)?, is_valid))
     }
 
     fn add_plan(
@@ -254,7 +266,7 @@ fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<
 }
 
 /// Returns the profiles for `--all-profiles`, a version prefix or a glob. `None` leaves the choice,
-/// or the error, to [`plan_retirement`].
+/// or the error, to [`plan_retirements`].
 fn select_targets(
     args: &RetireArgs,
     entry: EntryKey<'_>,
@@ -363,7 +375,7 @@ fn record_edit(
     }
     for (file, text) in plan.edited_texts() {
         if file == plan.profile.file || !plan.sources.get(file).is_stored() {
-            edits.record(file, text, vec![report.describe_edit(plan, file)]);
+            edits.record_shared(file, text, vec![report.describe_edit(plan, file)]);
         }
     }
     let edits_children = report.children_removal.is_some();

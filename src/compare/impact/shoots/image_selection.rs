@@ -30,7 +30,7 @@ pub(super) fn select_pool_image<'a>(
     };
     let name = *image.name;
     let version = image.version.unwrap_or_default();
-    let machine = revision.machines.get(*worker.machine_type);
+    let machine = revision.matcher.find_machine(*worker.machine_type);
     let Some((machine, index)) = machine.zip(revision.versions.get(&(name, version))) else {
         return PoolImageSelection::default();
     };
@@ -38,7 +38,7 @@ pub(super) fn select_pool_image<'a>(
     let version = &matcher.versions()[*index];
     let pool = PoolPlacement::for_worker(shoot, worker);
     let selector = ImageSelector { matcher, catalog: revision.catalog.as_ref() };
-    let image = selector.select(&matcher.machines()[*machine], version, pool);
+    let image = selector.select(&matcher.machines()[machine], version, pool);
     if !image.is_compatible || !version.architectures.contains(&pool.architecture) {
         return PoolImageSelection::default();
     }
@@ -49,7 +49,7 @@ pub(super) fn select_pool_image<'a>(
         None => (None, None),
         Some(Ok(artifact)) => {
             let setup =
-                build_pool_setup(revision.usable, Some(revision.machine_type(*machine)), &artifact);
+                build_pool_setup(revision.usable, Some(revision.machine_type(machine)), &artifact);
             (Some(format_fields(&setup.list_fields())), None)
         }
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),

@@ -7,7 +7,7 @@ use super::rollbacks::find_image_rollbacks;
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileObjects, first_unreadable_field,
 };
@@ -105,7 +105,6 @@ pub(super) fn plan_shoots<'a>(
             Some((old, new)) => [old, new].map(|side| Some(side.profile?.item)),
             None => [None, None],
         },
-        MergeSharing::SameProfile,
         |[old, new], group| {
             let profiles = Revisions::new(old, new);
             let matchers = profiles.map(|profile| Some(profile?.matcher(preview)));

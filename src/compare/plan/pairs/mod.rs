@@ -6,6 +6,7 @@ pub(super) mod inherited;
 pub(super) mod loss_owners;
 mod losses;
 pub(super) mod objects;
+pub(crate) mod overrides;
 pub(super) mod projects;
 pub(super) mod recreated;
 pub(super) mod selection;

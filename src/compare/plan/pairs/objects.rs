@@ -6,7 +6,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
@@ -357,11 +357,9 @@ impl<'a> ComparedRevisions<'a> {
         visit_merged(
             [&snapshots.old, &snapshots.new],
             children,
-            // A new child has nothing to be compared with.
-            |(job, _)| [job.pair.old, job.pair.old.and(job.pair.new)],
-            MergeSharing::SameProfile,
+            |(job, _)| [job.pair.old, job.pair.new],
             |[old, new], group| {
-                let profiles = Revisions::new(old, new).transpose();
+                let profiles = Revisions::new(old, new);
                 group.iter().map(|(job, child)| self.compare_child(job, child, profiles)).collect()
             },
         )
@@ -371,27 +369,50 @@ impl<'a> ComparedRevisions<'a> {
         &'a self,
         job: &'a ObjectComparison<'a>,
         child: &'a ChildRevisions<'a>,
-        profiles: Option<Revisions<&EffectiveProfile<'a>>>,
+        profiles: Revisions<Option<&EffectiveProfile<'a>>>,
     ) -> ChangedObject<'a> {
-        let now = self.settings.now;
         let snapshots = &self.snapshots;
         let mut object = describe_object(job);
-        if let Some(profiles) = profiles {
-            let matchers = profiles.map(|effective| Matcher::new(&effective.profile));
-            let revisions = Revisions::from_fn(|side| {
-                ProfileRevision::new(profiles[side], &matchers[side], now)
+        if job.pair.old.is_none()
+            && let Some(new) = profiles.new
+            && let Some(parent) = new.parent.and_then(|parent| snapshots.new.keep_effective(parent))
+        {
+            // Before a new project, there was its parent. No Shoot used the project then, so only
+            // what its machine types lose counts.
+            let edits = ProfileEdits::for_new_project(job.item);
+            let impact = self.compare_profiles(Revisions::new(parent, new), &edits, &[]);
+            let ObjectImpact { releases, losses, profile, .. } = impact;
+            object.set_impact(ObjectImpact {
+                releases,
+                losses,
+                profile,
+                ..ObjectImpact::default()
             });
-            let Revisions { old, new } = &revisions;
-            let shared = SharedResults::default();
-            let impact =
-                impact::profile_changes(old, new, &job.edits, &job.users, shared, self.options);
-            object.set_impact(impact.detach(&snapshots.new.text));
+        }
+        let profiles = profiles.transpose();
+        if let Some(profiles) = profiles {
+            object.set_impact(self.compare_profiles(profiles, &job.edits, &job.users));
             add_field_edits(&mut object, profiles.map(|profile| profile.item), Some(profiles.new));
         }
         object.child = Some(child);
         object.lacks_flavors =
             profiles.is_some_and(|profiles| lacks_flavors(profiles.new, &snapshots.new));
         object
+    }
+
+    fn compare_profiles(
+        &'a self,
+        profiles: Revisions<&EffectiveProfile<'a>>,
+        edits: &ProfileEdits<'a>,
+        users: &[ReferencingShoot<'a>],
+    ) -> ObjectImpact<'a> {
+        let matchers = profiles.map(|effective| Matcher::new(&effective.profile));
+        let Revisions { old, new } = Revisions::from_fn(|side| {
+            ProfileRevision::new(profiles[side], &matchers[side], self.settings.now)
+        });
+        let shared = SharedResults::default();
+        impact::profile_changes(&old, &new, edits, users, shared, self.options)
+            .detach(&self.snapshots.new.text)
     }
 
     /// The unchanged children of changed profiles that have entries or Shoots.

@@ -217,8 +217,7 @@ impl<'a> Child<'a> {
             let image = self.spec.machine_images.iter().find(|listed| *listed.name == image)?;
             image.versions.iter().map(|entry| &entry.expirable).find(is_named)?
         };
-        let mut transitions = entry.transitions().into_iter();
-        let (date, _) = transitions.find(|(_, stage)| *stage == Classification::Expired)?;
+        let date = entry.expiration()?;
         let expiration = DateOverride { date, profile: self.item.object.qualified() };
         Some((*entry.version, expiration, Place { file: self.item.file, span: entry.version.span }))
     }

@@ -2,7 +2,7 @@
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Settings;
 use crate::base::pool::{Detach as _, TextPool};
@@ -27,7 +27,6 @@ pub(super) fn compare_shoots<'a>(
         [&snapshots.old, &snapshots.new],
         shoots,
         |items| [find_profile(&snapshots.old, items.old), find_profile(&snapshots.new, items.new)],
-        MergeSharing::SameProfile,
         |[old, new], group| {
             compare_group(group, Revisions::new(old, new), settings, &snapshots.new.text)
         },

@@ -7,55 +7,30 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IMAGE_REFERENCE_FIELDS, SHOOT_RELEVANT_FIELDS,
 };
-use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::memo::Memo;
 use crate::base::model::time::Time;
-use crate::base::revisions::{Revisions, Side};
+use crate::base::revisions::Revisions;
 use crate::compare::impact::{ImageResults, ProfileRevision, ProviderResults};
 use crate::compare::plan::pairs::inherited::child_entries;
-use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::Matcher;
 
 /// The results that the children of one parent share.
 pub(super) struct SiblingResults<'a> {
-    pub parent_matchers: Revisions<Matcher<'a, 'a>>,
-    images: OnceLock<Option<InheritedImages<'a>>>,
+    /// How the flavor map of the children without images and machine types changes.
+    images: OnceLock<Option<ImageResults<'a>>>,
     /// What `images` refers to.
     profiles: OnceLock<Option<Revisions<EffectiveProfile<'a>>>>,
     matchers: OnceLock<Revisions<Matcher<'a, 'a>>>,
     provider: ProviderResults,
-    parents: Revisions<&'a ParentProfile<'a>>,
-    parent_hardware: Revisions<OnceLock<BootIndex>>,
-}
-
-/// The flavor map of the children without images and machine types, and how it changes.
-pub(super) struct InheritedImages<'a> {
-    pub matchers: Revisions<&'a Matcher<'a, 'a>>,
-    pub results: ImageResults<'a>,
 }
 
 impl<'a> SiblingResults<'a> {
-    pub(super) fn new(parents: Revisions<&'a ParentProfile<'a>>) -> Self {
+    pub(super) fn new() -> Self {
         Self {
-            parent_matchers: parents.map(|parent| Matcher::new(&parent.profile)),
             profiles: OnceLock::new(),
             images: OnceLock::new(),
             matchers: OnceLock::new(),
             provider: Revisions::from_fn(|_| Memo::new()),
-            parents,
-            parent_hardware: Revisions::default(),
-        }
-    }
-
-    /// Gives a child the facts about the machine types that it inherits.
-    pub(super) fn share_hardware(&self, child: Revisions<&ProfileRevision<'_>>) {
-        for side in Side::BOTH {
-            let parent = self.parents[side];
-            let inherited = self.parent_hardware[side].get_or_init(|| {
-                BootIndex::new(&self.parent_matchers[side], &parent.item.hardware(&parent.profile))
-            });
-            let ProfileRevision { usable, matcher, offer, .. } = child[side];
-            offer.boot_index(|| inherited.extend(matcher, &usable.item.hardware(&usable.profile)));
         }
     }
 
@@ -75,7 +50,7 @@ impl<'a> SiblingResults<'a> {
         merge: impl FnOnce() -> Option<Revisions<EffectiveProfile<'a>>>,
         edits: &ProfileEdits<'a>,
         now: Time,
-    ) -> Option<&'a InheritedImages<'a>> {
+    ) -> Option<&'a ImageResults<'a>> {
         let compute = || {
             let profiles = self.profiles.get_or_init(merge).as_ref()?.as_ref();
             let build = || profiles.map(|effective| Matcher::new(&effective.profile));
@@ -83,8 +58,7 @@ impl<'a> SiblingResults<'a> {
             let revisions = Revisions::from_fn(|side| {
                 ProfileRevision::new(profiles[side], matchers[side], now)
             });
-            let results = ImageResults::new(revisions.as_ref(), edits, now);
-            Some(InheritedImages { matchers, results })
+            Some(ImageResults::new(revisions.as_ref(), edits, now))
         };
         child.into_iter().all(has_same_images).then(|| self.images.get_or_init(compute))?.as_ref()
     }

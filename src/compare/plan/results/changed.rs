@@ -9,6 +9,7 @@ use crate::compare::impact::{
     FlavorEdit, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileLoss,
     ProfileOutline, ReleaseImpact, ShootRisk, ShootUpdate,
 };
+use crate::compare::plan::pairs::overrides::OverrideEffects;
 use crate::compare::plan::results::edited_value::FieldEdit;
 use crate::compare::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
 use crate::compare::plan::{OpenQuestion, ProjectEffects, ShootHazards};
@@ -63,6 +64,8 @@ pub struct ChangedObject<'a> {
     pub(crate) profile: Option<ProfileOutline>,
     /// Set for an edited CloudProfile.
     pub(crate) projects: ProjectEffects<'a>,
+    /// Set for an added or edited NamespacedCloudProfile.
+    pub(crate) overrides: OverrideEffects<'a>,
     /// The old revision of the object.
     pub(crate) previous: Option<&'a DecodedObject<'a>>,
     /// Set for an added or edited NamespacedCloudProfile. See [`Self::with_profiles`].
@@ -111,6 +114,7 @@ impl<'a> ChangedObject<'a> {
             losses: Vec::new(),
             profile: None,
             projects: ProjectEffects::default(),
+            overrides: OverrideEffects::default(),
             previous: None,
             child: None,
             flavor_edits: Vec::new(),

@@ -1,5 +1,6 @@
 //! Finds the default versions that do not boot. A legacy profile has such pairs by design, so they count
-//! only for a new machine type, or if the previous default did boot.
+//! only for a new machine type, if the previous default did boot, or if a capability could exclude a new
+//! image.
 
 use super::images::{ImageHistory, VersionHistory};
 use super::machine::ComparedMachine;
@@ -19,14 +20,27 @@ impl<'t> ComparedMachine<'_, '_, 't> {
         }
         let default = self.find_default(Side::New, image)?;
         let failure = self.find_failure(Side::New, default)?;
-        let previous = self.find_default(Side::Old, image)?;
-        if previous.indices == default.indices {
-            return None;
-        }
-        let regions = self.select_formerly_served(previous, &self.regions);
+        let regions = match self.find_default(Side::Old, image) {
+            Some(previous) if previous.indices == default.indices => return None,
+            Some(previous) => self.select_formerly_served(previous, &self.regions),
+            None if default.indices.old.is_none() && self.could_exclude(&failure) => {
+                self.regions.clone()
+            }
+            None => return None,
+        };
         let loss =
             self.build_loss(LossKind::Default { is_new_machine_type: false }, default, &regions)?;
         Some(Loss { failure: Some(failure), ..loss })
+    }
+
+    /// Whether the profile has a capability for the property that a pair disagrees on.
+    fn could_exclude(&self, failure: &BootFailure) -> bool {
+        let HardwareConflict::Image(conflict) = &failure.conflict else {
+            return false;
+        };
+        let index = self.comparison.maps.new.boot_index;
+        let mut meanings = index.into_iter().flat_map(|index| &index.images.meanings);
+        meanings.any(|meaning| meaning.property == conflict.image.property)
     }
 
     pub(super) fn find_default<'i>(

@@ -12,6 +12,7 @@ use self::tree::FlavorTree;
 use super::{IndexedImageVersion, Matcher};
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::cursor::Spanned;
+use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::gardener::capability::CapabilityRow;
 
@@ -55,15 +56,37 @@ impl<'t> Matcher<'_, 't> {
 
     /// Like [`Self::name_capabilities`], for capabilities without a location.
     pub(crate) fn name_values(&self, flavor: &[(&'t str, Vec<&'t str>)]) -> String {
-        let span = Span::default();
-        let capabilities = flavor.iter().map(|(name, values)| Capability {
-            name: Spanned::new(*name, span),
-            values: Spanned::new(
-                values.iter().map(|value| Spanned::new(*value, span)).collect(),
-                span,
-            ),
-        });
-        self.name_capabilities(&capabilities.collect())
+        self.name_capabilities(&build_capabilities(flavor))
+    }
+
+    /// Like [`Self::name_pair`], for capabilities without a location.
+    pub(crate) fn name_value_pair(
+        &self,
+        flavors: Revisions<&[(&'t str, Vec<&'t str>)]>,
+    ) -> Revisions<String> {
+        if self.vocabulary.is_empty() {
+            return flavors.map(|flavor| self.name_values(flavor));
+        }
+        self.name_pair(flavors.map(|flavor| self.layout.row(&build_capabilities(flavor))).as_ref())
+    }
+
+    /// Names two flavors that are compared. If their usual names would contrast the values of different
+    /// capabilities, both are named by the capabilities in which they differ.
+    pub(crate) fn name_pair(&self, rows: Revisions<&CapabilityRow<'t>>) -> Revisions<String> {
+        let formatter = NameFormatter::new(&self.layout);
+        let mut named = rows.map(|row| self.select_capabilities(row, &formatter));
+        let differing = self.layout.differing(rows.old, rows.new);
+        let (mut shown, one_sided): (Vec<usize>, Vec<usize>) = (named.old.iter().chain(&named.new))
+            .partition(|index| named.old.contains(index) && named.new.contains(index));
+        if one_sided.iter().any(|index| !differing.contains(index))
+            && !shown.iter().any(|index| differing.contains(index))
+        {
+            shown.extend(differing);
+            shown.sort_unstable();
+            shown.dedup();
+            named = Revisions::new(shown.clone(), shown);
+        }
+        rows.zip(named).map(|(row, capabilities)| formatter.format(row, &capabilities))
     }
 
     /// Names an entry in the legacy format by the values that its provider derives from it.
@@ -76,30 +99,38 @@ impl<'t> Matcher<'_, 't> {
     /// Names any flavor. One that the profile lacks is named after the most similar one that it has,
     /// plus the differences.
     pub(crate) fn name_row(&self, row: &CapabilityRow<'t>) -> String {
-        let flavors = &self.flavor_names().flavors;
         let formatter = NameFormatter::new(&self.layout);
+        formatter.format(row, &self.select_capabilities(row, &formatter))
+    }
+
+    /// Returns the capabilities in the name of any flavor.
+    fn select_capabilities(
+        &self,
+        row: &CapabilityRow<'t>,
+        formatter: &NameFormatter<'_, 't>,
+    ) -> Vec<usize> {
+        let flavors = &self.flavor_names().flavors;
         let Some(mut similar) =
             flavors.iter().min_by_key(|flavor| self.list_differences(row, flavor).len())
         else {
-            let capabilities = self.layout.differing(row, &self.layout.row(&Capabilities::new()));
-            return formatter.format(row, &capabilities);
+            return self.layout.differing(row, &self.layout.row(&Capabilities::new()));
         };
         let mut capabilities = similar.capabilities.clone();
         loop {
             let differences = self.list_differences(row, similar);
             if differences.is_empty() {
-                return similar.name.clone();
+                return similar.capabilities.clone();
             }
             capabilities.extend(differences);
             capabilities.sort_unstable();
             capabilities.dedup();
             let name = formatter.format(row, &capabilities);
             let Some(namesake) = flavors.iter().find(|flavor| flavor.name == name) else {
-                return name;
+                return capabilities;
             };
             let remaining = self.list_differences(row, namesake);
             if remaining.iter().all(|index| capabilities.contains(index)) {
-                return name;
+                return capabilities;
             }
             similar = namesake;
         }
@@ -152,6 +183,15 @@ impl FlavorNames {
         }
         Self { flavors: name_flavors(&tree, origins), by_class }
     }
+}
+
+fn build_capabilities<'t>(flavor: &[(&'t str, Vec<&'t str>)]) -> Capabilities<'t> {
+    let span = Span::default();
+    let capabilities = flavor.iter().map(|(name, values)| Capability {
+        name: Spanned::new(*name, span),
+        values: Spanned::new(values.iter().map(|value| Spanned::new(*value, span)).collect(), span),
+    });
+    capabilities.collect()
 }
 
 /// `origins` has the [`NamedFlavor::origin`] of each flavor of the tree.

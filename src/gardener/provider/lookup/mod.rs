@@ -52,7 +52,6 @@ pub struct Catalog<'a, 't> {
     layout: BitLayout<'t>,
     /// Each occurrence of an image name, in source order.
     images: BTreeMap<&'t str, Vec<EntriesByVersion<'a, 't>>>,
-    machine_types: BTreeMap<&'t str, &'a MachineType<'t>>,
     /// The worker pool's requirements, if known.
     requirements: Option<WorkerRequirements>,
     /// Whether the lookup is for a bastion rather than a worker pool.
@@ -78,10 +77,6 @@ impl<'a, 't> Catalog<'a, 't> {
             let occurrences = images.entry(*image.name).or_default();
             occurrences.push(image.group_by_version());
         }
-        let mut machine_types = BTreeMap::new();
-        for machine_type in core.machine_types.iter() {
-            machine_types.entry(*machine_type.name).or_insert(machine_type);
-        }
         let layout = BitLayout::new(&vocabulary);
         Self {
             provider,
@@ -91,7 +86,6 @@ impl<'a, 't> Catalog<'a, 't> {
             legacy,
             layout,
             images,
-            machine_types,
             requirements: None,
             is_for_bastion: false,
             shared_names: OnceLock::new(),

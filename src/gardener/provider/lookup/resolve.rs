@@ -24,7 +24,7 @@ impl<'a, 't> Catalog<'a, 't> {
         machine_type: &str,
         architecture: &'t str,
     ) -> Result<Artifact<'t>, NoArtifact> {
-        let machine_type = self.machine_types.get(machine_type).copied();
+        let machine_type = self.core.machine_types.find(machine_type);
         let row = || Some(self.machine_row(machine_type?, architecture));
         self.resolve(image, version, region, architecture, row)
     }
@@ -42,7 +42,7 @@ impl<'a, 't> Catalog<'a, 't> {
         architecture: &'t str,
         demand: WorkerRequirements,
     ) -> Result<Artifact<'t>, MissingArtifact> {
-        let machine_type = self.machine_types.get(machine_type).copied();
+        let machine_type = self.core.machine_types.find(machine_type);
         let row = || Some(self.row_with_requirements(machine_type?, architecture, Some(demand)));
         self.resolve(image, version, region, architecture, row)
             .map_err(|error| MissingArtifact::new(error, self.provider))

@@ -1,6 +1,9 @@
 //! Validates a NamespacedCloudProfile in the API server's order: first alone, then against its
 //! parent.
 
+#[cfg(test)]
+mod whole_merge_tests;
+
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -299,7 +302,7 @@ fn validate_with_parent<'a>(
     }
     let is_rejected = rules::older_releases::check_against_parent(own, family, &mut findings);
     let additions = overrides::additions(family);
-    let [mut added, mut merged] = [Vec::new(), Vec::new()];
+    let mut added = Vec::new();
     run_spec_rules(
         own,
         &family.new.uniform,
@@ -308,14 +311,7 @@ fn validate_with_parent<'a>(
         Some(parent_context.how("")),
         &mut added,
     );
-    run_spec_rules(
-        own,
-        &family.new.merged.profile,
-        &family.parent.vocabulary,
-        ValidatedPart::Merged,
-        Some(parent_context.how("after merging with")),
-        &mut merged,
-    );
+    let mut merged = validate_merged(own, family, parent_context);
     let broken = [item, family.parent.item].map(undecodable_spans);
     let stage = if view.kubernetes.is_some() {
         Some(ChildAdmissionStep::Kubernetes)
@@ -358,6 +354,42 @@ fn validate_with_parent<'a>(
     result.admission = findings;
     result.afterwards = later;
     result.stage = stage;
+}
+
+/// Runs the spec rules on the merged profile.
+fn validate_merged<'a>(
+    own: &'a NamespacedView<'a>,
+    family: &'a MergeResults<'a>,
+    parent_context: ParentContext<'a>,
+) -> Vec<Finding> {
+    let parent = family.parent;
+    let validate = |profile: &CloudProfile<'a>| {
+        let mut findings = Vec::new();
+        let context = Some(parent_context.how("after merging with"));
+        run_spec_rules(
+            own,
+            profile,
+            &parent.vocabulary,
+            ValidatedPart::Merged,
+            context,
+            &mut findings,
+        );
+        findings
+    };
+    let whole = &family.new.merged.profile;
+    // No rule relates two machine types of a merge, so the valid ones of a parent stay valid. Only
+    // a finding needs the whole list, for the indices in its path.
+    if own.item.release() == parent.item.release()
+        && parent.inherited.is_valid(|alone| validate(alone).is_empty())
+    {
+        let own_names = family.new.uniform.machine_types.iter().map(|entry| *entry.name);
+        let mut reduced = whole.clone();
+        reduced.machine_types.value = whole.machine_types.select(own_names);
+        if validate(&reduced).is_empty() {
+            return Vec::new();
+        }
+    }
+    validate(whole)
 }
 
 /// Drops the `later` errors in the merged spec that lie inside an invalid override.

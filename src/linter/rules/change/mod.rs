@@ -7,6 +7,7 @@ pub(crate) mod boot_disk_changed;
 pub(crate) mod circular_dependency;
 mod claimed_image;
 mod discarded_image_config;
+pub(crate) mod dropped_override;
 mod dropped_vocabulary;
 pub(crate) mod dry_run_order;
 pub(crate) mod exported_metadata;
@@ -21,8 +22,10 @@ mod limit_below_nodes;
 pub(super) mod lowered_node_limit;
 pub(crate) mod machine_type_in_use;
 pub(crate) mod made_unavailable;
+pub(crate) mod missed_extension;
 mod pool_version_in_use;
 pub(crate) mod populated_field;
+pub(crate) mod postponed_upgrade;
 pub(crate) mod rejected_on_reapply;
 pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
@@ -57,6 +60,9 @@ rules! {
     resized_machine_type,
     unusual_machine_type,
     unverified_machine_type,
+    dropped_override,
+    missed_extension,
+    postponed_upgrade,
     boot_disk_changed,
     unbootable_pair,
     landscape_mismatch,

@@ -5,6 +5,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::quantity::Quantity;
 use crate::base::model::schema::extensions::gcp;
+use crate::base::model::shared_list::SharedList;
 use crate::base::source::Span;
 use crate::gardener::hardware::{Hardware, Size};
 use crate::gardener::provider::machine_names::find_family;
@@ -32,7 +33,7 @@ pub(crate) struct UsedMachineType<'a> {
     pub provider: &'a str,
     pub hardware: Hardware<'a>,
     /// All machine types of the old revision.
-    pub previous: &'a [MachineType<'a>],
+    pub previous: &'a SharedList<MachineType<'a>>,
     /// The position in the manifest's `spec.machineTypes`.
     pub index: usize,
     /// The names of the Shoots, as a list.

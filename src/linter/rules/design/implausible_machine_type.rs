@@ -39,6 +39,9 @@ struct Outlier<'a> {
     is_tie: bool,
 }
 
+/// With more machine types than this to check, all names are parsed.
+const MAX_SEARCHED: usize = 8;
+
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let provider = *view.profile.provider_type;
     let machine_types = &view.profile.machine_types;
@@ -173,12 +176,21 @@ pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<Im
 /// Maps each machine type that contradicts its family to a sibling with the usual architecture.
 fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
     let provider = *view.profile.provider_type;
-    let members = || {
-        view.profile.machine_types.iter().filter_map(|machine_type| {
-            let family = find_family(provider, *machine_type.name)?;
-            Some((family, find_architecture(view, machine_type)?, machine_type))
-        })
-    };
+    let machine_types = view.profile.machine_types.iter();
+    let own = machine_types.clone().filter(|machine_type| is_checked(machine_type));
+    // Parsing a name is slow, and few inherited ones can belong to a family of the project.
+    let own_names: Vec<&str> = own.take(MAX_SEARCHED + 1).map(|entry| *entry.name).collect();
+    let stems: Vec<&str> =
+        own_names.iter().filter_map(|name| Some(find_family(provider, name)?.0)).collect();
+    let candidates = machine_types.filter(|machine_type| {
+        own_names.len() > MAX_SEARCHED || stems.iter().any(|stem| machine_type.name.contains(stem))
+    });
+    let members = candidates.filter_map(|machine_type| {
+        let family = find_family(provider, *machine_type.name)?;
+        Some((family, find_architecture(view, machine_type)?, machine_type))
+    });
+    let members: Vec<_> = members.collect();
+    let members = || members.iter().copied();
     // Only a family with a member of another architecture can be mixed, and those are few.
     let mut families: HashMap<_, Vec<(&str, usize, &MachineType<'_>)>> = members()
         .filter(|(_, architecture, _)| *architecture != DEFAULT_ARCHITECTURE)

@@ -13,7 +13,7 @@ pub(super) mod changed_override;
 pub(crate) mod changed_parent;
 mod changed_update_strategy;
 mod classified_kubernetes_version;
-mod dropped_on_create;
+pub(crate) mod dropped_on_create;
 mod expired_override;
 mod image_name_in_other_case;
 mod in_use;

@@ -6,7 +6,7 @@ use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::Path;
 use crate::gardener::capability::Definition;
 use crate::linter::rules::selection::classes::is_readable;
-use crate::linter::rules::{FindingBuilder, ProfileView, messages};
+use crate::linter::rules::{FindingBuilder, ProfileView, ValidatedPart, messages};
 
 /// The explicitly listed values, by capability.
 pub(super) struct ExplicitValues<'t> {
@@ -24,7 +24,9 @@ impl<'t> ExplicitValues<'t> {
     /// Returns `None` for legacy or partly undecodable profiles, and for those without machine
     /// types or image versions.
     pub(super) fn from_view(view: &ProfileView<'t>) -> Option<Self> {
-        if view.vocabulary.is_empty() || !is_readable(view) {
+        // The findings are in the capability definitions, which a project only inherits.
+        let is_merged = matches!(view.part, ValidatedPart::Merged);
+        if is_merged || view.vocabulary.is_empty() || !is_readable(view) {
             return None;
         }
         let profile = view.matcher?.profile();

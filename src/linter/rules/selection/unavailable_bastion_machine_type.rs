@@ -31,10 +31,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !is_readable(view) {
         return;
     }
-    let bastion = select_bastion(matcher, view.settings.now);
     // A profile without an explicit machine type may not use bastions at all.
-    let requested = requested_machine_type(matcher.profile());
-    let (Some(chosen), Some(name)) = (bastion.machine, requested) else {
+    let Some(name) = requested_machine_type(matcher.profile()) else {
+        return;
+    };
+    let Some(chosen) = select_bastion(matcher, view.settings.now).machine else {
         return;
     };
     let machine = &matcher.machines()[chosen.index];

@@ -28,15 +28,18 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let config = provider_config_size(parent);
-    let inherited = parent.inherited_size(|| {
-        measure(&merge::render_alone(&merge::alone(&family.parent.profile), parent.raw()))
-    });
+    let inherited =
+        parent.inherited_size(|| merge::measure_alone(&family.parent.profile, parent.raw()));
     let largest = own.size() * (1 + MAX_GROWTH) + inherited + config;
     if largest * 5 < LIMIT * 4 {
         return;
     }
-    let spec = merge::render(&family.new.merged, parent.raw(), own.raw());
-    let status = measure(&spec) + config + provider_config_size(own);
+    let difference = merge::measure_difference(
+        parent.release(),
+        (&family.parent.profile, parent.raw()),
+        (&family.new.uniform, own.raw()),
+    );
+    let status = inherited.saturating_add_signed(difference) + config + provider_config_size(own);
     let size = own.size() + status;
     // Warn at 80% of the limit.
     if size * 5 < LIMIT * 4 {
@@ -81,10 +84,6 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
              NamespacedCloudProfile is at least as large as its parent"
         )),
     );
-}
-
-fn measure(spec: &serde_json::Map<String, serde_json::Value>) -> u64 {
-    serde_json::to_string(spec).map_or(0, |text| text.len() as u64)
 }
 
 fn provider_config_size(item: &DecodedObject<'_>) -> u64 {

@@ -4,6 +4,7 @@
 mod comparison;
 mod images;
 mod landscapes;
+mod overrides;
 mod profiles;
 mod promotion;
 
@@ -13,9 +14,10 @@ use super::CheckRequest;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
-use crate::compare::verdict::GapSubject;
-use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
+use crate::base::finding::{Finding, Severity};
+use crate::compare::verdict::{
+    Assessment, Category, GapSubject, ItemContent, LikelyMistake, SkippedStage,
+};
 use crate::linter::rules::{self, FindingBuilder, Rule};
 use crate::linter::suppress::{SuppressionIndex, anchor_findings};
 
@@ -52,6 +54,10 @@ impl LandscapeMistakes {
             .extend(profiles::find_unbootable_pairs(assessment.comparison, request.settings.now));
         warnings
             .extend(profiles::find_project_types_without_image(assessment.comparison, request.new));
+        warnings.extend(overrides::find_ineffective_overrides(
+            assessment.comparison,
+            request.settings.now,
+        ));
         warnings.extend(self.warnings);
         warnings.extend(profiles::find_empty_regions(assessment, &mut mistakes));
         // `lint` does not run the rules about updates.
@@ -65,9 +71,15 @@ impl LandscapeMistakes {
                 continue;
             }
             mistakes.extend(find_mistake(&finding));
+            overrides::remove_repeated_note(assessment, &finding);
             let category =
                 if finding.severity >= request.deny { Category::Error } else { Category::Warning };
             assessment.add_findings(category, [finding]);
+        }
+        let postponed = overrides::list_postponed_upgrades(assessment.comparison);
+        for mut note in apply_settings_from(Severity::Note, postponed, request) {
+            map.relocate(&mut note);
+            assessment.add_findings(Category::Advice, [note]);
         }
         mistakes.extend(simulated.iter().filter_map(find_mistake));
         // These say more about the change than the warnings of `lint`.
@@ -98,7 +110,16 @@ fn list_findings<'a, const N: usize>(
 }
 
 /// Applies the rule selection, severities and suppressions, as `lint` does.
-fn apply_settings(mut warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<Finding> {
+fn apply_settings(warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<Finding> {
+    apply_settings_from(request.settings.level, warnings, request)
+}
+
+/// Like [`apply_settings`], with the lowest severity to keep.
+fn apply_settings_from(
+    level: Severity,
+    mut warnings: Vec<Finding>,
+    request: CheckRequest<'_>,
+) -> Vec<Finding> {
     let sources = request.sources;
     let settings = request.settings;
     let used: HashSet<_> = warnings.iter().map(|finding| finding.place.file).collect();
@@ -114,7 +135,7 @@ fn apply_settings(mut warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<
         finding.severity = severity.unwrap_or(finding.severity);
         anchor_findings(std::slice::from_mut(finding), files.iter());
         settings.choice.shows(rule, file)
-            && (finding.severity >= settings.level || settings.choice.selects(rule, file))
+            && (finding.severity >= level || settings.choice.selects(rule, file))
             && (!settings.silences
                 || suppressions.remove_suppressed(&mut vec![finding.clone()], sources) == 0)
     });

@@ -12,9 +12,7 @@ use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
-use crate::compare::plan::LossOwner;
-use crate::compare::plan::MergedProfiles;
-use crate::compare::plan::{ChangeState, ChangedObject, Comparison};
+use crate::compare::plan::{ChangeState, ChangedObject, Comparison, LossOwner, MergedProfiles};
 use crate::compare::verdict::{Assessment, GapSubject, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -67,7 +65,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
         for (index, new) in written.machine_types.iter().enumerate() {
             let previous = &old.profile.machine_types;
             if let Some(shoots) = users.remove(*new.name)
-                && let Some(old) = previous.iter().find(|old| *old.name == *new.name)
+                && let Some(old) = previous.find(*new.name)
                 && let Some(report) = resized_machine_type::check(&UsedMachineType {
                     old,
                     new,
@@ -120,7 +118,11 @@ pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> V
             )
         });
         let mut reports: Vec<_> = reports.collect();
-        if object.state == ChangeState::Added && !written.machine_types.is_empty() {
+        // A new project is compared with its parent.
+        if object.state == ChangeState::Added
+            && object.child.is_none()
+            && !written.machine_types.is_empty()
+        {
             reports = object.with_profiles(|profiles| {
                 Some(unbootable_pair::check_new_profile(profiles.new?, written, now))
             })?;

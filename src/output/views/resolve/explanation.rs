@@ -1,7 +1,7 @@
 //! `resolve --explain`: shows for each worker pool what `match` shows for its machine type and image.
 
 use crate::analysis::Snapshot;
-use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedSide, ResolvedQuery};
@@ -20,7 +20,6 @@ pub(crate) fn explain_shoots(
         [snapshot],
         shoots,
         |shoot| [snapshot.index().referred_by(shoot.item).map(|at| snapshot.objects()[at])],
-        MergeSharing::SameProfile,
         |[profile], group| {
             let explain = |shoot: &&ResolvedShoot<'_>| {
                 let mut out = Document::default();
