@@ -6,8 +6,10 @@
 use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
 use std::fmt;
-use std::hash::{BuildHasher, Hash, RandomState};
+use std::hash::{BuildHasher, Hash};
 use std::sync::OnceLock;
+
+use foldhash::quality::RandomState;
 
 /// Stores each distinct value once. It is a hash trie, which can grow while its values are borrowed.
 pub(crate) struct Pool<T: ToOwned + ?Sized> {
@@ -39,7 +41,7 @@ impl<T: ToOwned + Hash + Eq + ?Sized> Pool<T> {
 
 impl<T: ToOwned + ?Sized> Default for Pool<T> {
     fn default() -> Self {
-        Self { root: OnceLock::new(), hasher: RandomState::new() }
+        Self { root: OnceLock::new(), hasher: RandomState::default() }
     }
 }
 

@@ -1,7 +1,9 @@
 //! Abbreviates long lists of machine types with patterns such as `n2-*`.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashSet};
+
+use foldhash::HashMap;
 
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::sort::StableSort as _;
@@ -113,7 +115,7 @@ impl MachineTypeList {
 }
 
 fn count_patterns<'t>(names: impl Iterator<Item = &'t str>) -> HashMap<Pattern<'t>, usize> {
-    let mut counts = HashMap::new();
+    let mut counts = HashMap::default();
     for pattern in names.flat_map(list_patterns) {
         *counts.entry(pattern).or_default() += 1;
     }

@@ -15,8 +15,11 @@ pub(crate) fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Orderin
 /// Compares two names. Only identical strings are equal.
 #[must_use]
 pub fn compare_naturally(a: &str, b: &str) -> Ordering {
-    let mut left = a.as_bytes();
-    let mut right = b.as_bytes();
+    // Most names share a long prefix, of which only a number at its end can matter.
+    let common = a.bytes().zip(b.bytes()).take_while(|(x, y)| x == y).count();
+    let digits = a.as_bytes()[..common].iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
+    let mut left = &a.as_bytes()[common - digits..];
+    let mut right = &b.as_bytes()[common - digits..];
     loop {
         match (left, right) {
             ([], []) => return a.cmp(b),

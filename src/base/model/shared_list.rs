@@ -44,6 +44,8 @@ struct SharedEntries<T> {
     sorted: OnceLock<Vec<usize>>,
     /// For each entry, the position of the first one with the same matching key.
     first_equal: OnceLock<Vec<usize>>,
+    /// The distinct values of `first_equal`.
+    distinct: OnceLock<Vec<usize>>,
 }
 
 /// The position of the first entry with each name.
@@ -177,6 +179,7 @@ impl<T: Named> SharedList<T> {
         shared.names.take();
         shared.sorted.take();
         shared.first_equal.take();
+        shared.distinct.take();
         for (position, entry) in std::mem::take(&mut self.replaced) {
             shared.entries[position] = entry;
         }
@@ -218,6 +221,21 @@ impl<T: Named> SharedList<T> {
         }
     }
 
+    /// Returns at least one entry for each matching key.
+    pub(crate) fn list_distinct(&self) -> Vec<&T>
+    where
+        T: Matchable,
+    {
+        if !self.replaced.is_empty() {
+            return self.iter().collect();
+        }
+        let shared = &self.shared.entries;
+        let distinct = self.shared.distinct.get_or_init(|| {
+            (0..shared.len()).filter(|position| self.first_equal(*position) == *position).collect()
+        });
+        distinct.iter().map(|position| &shared[*position]).chain(&self.added).collect()
+    }
+
     fn shared_names(&self) -> &NameIndex {
         self.shared.names.get_or_init(|| NameIndex::new(&self.shared.entries))
     }
@@ -229,7 +247,7 @@ impl<T> From<Vec<T>> for SharedList<T> {
             entries,
             names: OnceLock::new(),
             sorted: OnceLock::new(),
-            first_equal: OnceLock::new(),
+            first_equal: OnceLock::new(), distinct: OnceLock::new(),
         };
         Self {
             shared: Arc::new(shared),
@@ -357,6 +375,7 @@ mod tests {
                     let first = model.iter().position(|other| other.0 == entry.0);
                     assert_eq!(list.position(&entry.0), first);
                     has_duplicates |= first != Some(position);
+                    assert!(list.list_distinct().iter().any(|other| other.1 == entry.1));
                     let equal = list.first_equal(position);
                     assert!(equal <= position && model[equal].1 == entry.1);
                 }

@@ -19,13 +19,14 @@ use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
 type DeadEndKey<'a> = (ImpactEntryKind, &'a str, &'a str, UpdateFailure, bool);
 
 /// When a version runs out of upgrade paths, and for which pools.
+#[derive(PartialEq)]
 struct DeadEnd<'a> {
     date: Option<Time>,
     pools: Vec<PoolSelector<'a>>,
 }
 
 /// Selects worker pools by Kubernetes version (empty means all) and machine type.
-#[derive(Default)]
+#[derive(Default, PartialEq)]
 struct PoolSelector<'a> {
     kubernetes: BTreeSet<&'a str>,
     machines: BTreeSet<&'a str>,
@@ -132,6 +133,9 @@ fn compare_dead_ends<'a>(
         let Some(listed) = listed else { continue };
         let was = before.get(key);
         let is = after.get(key);
+        if was == is {
+            continue;
+        }
         let new_version = listed_before.is_none();
         // Adding or removing a machine type is not a change of this version.
         let in_both = |name: &&'a str| {

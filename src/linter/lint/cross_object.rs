@@ -66,6 +66,7 @@ pub(super) fn find_unreadable_users<'a>(
     for item in &landscape.items {
         if item.body.profile().is_some()
             && let Some(stored) = pairs.of(item)
+            && !stored.is_same_object(item)
         {
             let required = RequiredFields::for_change(stored, item);
             if !required.is_empty() {

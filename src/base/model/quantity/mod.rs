@@ -215,6 +215,11 @@ impl Quantity {
         self.units(-9)
     }
 
+    /// The text in which the API server prints it.
+    pub(crate) fn canonical(&self) -> &str {
+        &self.0.canonical
+    }
+
     /// The value in units of `10^exponent`.
     fn units(&self, exponent: i64) -> Option<i128> {
         let rounded = self.0.value.clone().rounded_to(exponent);
