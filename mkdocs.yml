@@ -57,6 +57,7 @@ nav:
   - repositories.md
   - versions.md
   - migration.md
+  - hardware.md
   - maintenance.md
   - ci.md
   - Reference:

@@ -42,6 +42,8 @@ WITH_JSON = {
     "maintain": "maintain --summary",
     "add kubernetes": "add kubernetes 1.35.1 --like 1.35.0",
     "add image": "add image gardenlinux 1900.0.0 --artifacts ../images.json",
+    "add machine-type": "add machine-type new* --machine-catalog ../catalog.csv",
+    "retire capability": "retire capability machineHostType=metal",
     "retire kubernetes": "retire kubernetes 1.33.9",
     "retire one type": "retire machine-type old0.large",
     f"retire {RETIRED_TYPES} types": "retire machine-type old*",
@@ -174,12 +176,19 @@ def write_release(path: Path) -> None:
     path.write_text(json.dumps(rows))
 
 
+def write_catalog(path: Path) -> None:
+    """Writes a family of machine types that the profile lacks."""
+    rows = [f"new1.{cpus}xlarge,{cpus},0,{4 * cpus}Gi,amd64,virtual\n" for cpus in range(2, 34, 2)]
+    path.write_text("name,cpu,gpu,memory,architecture,machineHostType\n" + "".join(rows))
+
+
 def write_landscape(repository: Path, size: Size, own_entries: str) -> None:
     """Writes a repository in which the profile gains an image version. The other files are next to it."""
     repository.mkdir(parents=True)
     spec = expiring_profile(size)
     write_profile(repository.parent / "legacy.yaml", expiring_profile(size, legacy=True))
     write_release(repository.parent / "images.json")
+    write_catalog(repository.parent / "catalog.csv")
     write_fleet(repository.parent, spec, size, own_entries)
     for name in ("children.yaml", "shoots.yaml"):
         (repository.parent / name).rename(repository / name)
@@ -204,7 +213,8 @@ def print_row(name: str, binary: Path, other: Path | None, repositories: list[Pa
     growth = large.cpu_seconds / small.cpu_seconds
     cells = [name, f"{usual.cpu_seconds:.2f}", f"{usual.peak_mib:.0f}", f"{growth:.1f}×"]
     for old in before:
-        cells += [f"{old.cpu_seconds / usual.cpu_seconds:.1f}×", f"{old.peak_mib:.0f}"]
+        # An older build may lack the command.
+        cells += ["", ""] if old.exit_code == 2 else [f"{old.cpu_seconds / usual.cpu_seconds:.1f}×", f"{old.peak_mib:.0f}"]
     print(f"| {' | '.join(cells)} |", flush=True)
     return name.startswith(QUADRATIC_OUTPUT) or growth <= GROWTH_LIMIT and large.peak_mib <= MEMORY_LIMIT_MIB
 

@@ -85,6 +85,16 @@ impl SourceLayout<'_> {
             text.push_str(copied.trim_end());
             text.push('\n');
         }
+        self.insert_block_items(items, position, text)
+    }
+
+    /// Inserts the whole lines in `text` before the item at `position`, or after the last.
+    pub(super) fn insert_block_items(
+        &self,
+        items: &[NodeId],
+        position: usize,
+        mut text: String,
+    ) -> Option<Edit> {
         let offset = match self.before_item(items, position) {
             Some(offset) => offset,
             None => self.after_item(*items.last()?),
@@ -102,7 +112,6 @@ impl SourceLayout<'_> {
         position: usize,
         copies: &[ItemCopy],
     ) -> Option<Edit> {
-        let separator = self.flow_separator(self.start(*items.first()?));
         let mut parts = Vec::new();
         for copy in copies {
             parts.push(if self.uses_aliases(copy.item) {
@@ -111,6 +120,17 @@ impl SourceLayout<'_> {
                 self.copy_text(copy, self.start(copy.item), self.end(copy.item))?
             });
         }
+        self.insert_flow_items(items, position, &parts)
+    }
+
+    /// Like [`Self::insert_block_items`], for a list in brackets.
+    pub(super) fn insert_flow_items(
+        &self,
+        items: &[NodeId],
+        position: usize,
+        parts: &[String],
+    ) -> Option<Edit> {
+        let separator = self.flow_separator(self.start(*items.first()?));
         let text = parts.join(&separator);
         let (offset, text) = match items.get(position) {
             Some(next) => (self.start(*next), format!("{text}{separator}")),
@@ -202,7 +222,7 @@ impl SourceLayout<'_> {
     }
 
     /// Collects the entries of a map in source order, expanding merge keys.
-    fn collect_entries<'p>(&'p self, node: NodeId, pairs: &mut Vec<(&'p str, NodeId)>) {
+    pub(super) fn collect_entries<'p>(&'p self, node: NodeId, pairs: &mut Vec<(&'p str, NodeId)>) {
         let node = self.tree.target(node);
         let NodeKind::Mapping(entries) = &self.tree.node(node).kind else {
             for item in self.tree.items(node) {

@@ -179,6 +179,21 @@ impl<'a> ObjectEditor<'a> {
         Some(())
     }
 
+    /// Removes some, but not all items of a list. `indices` is sorted.
+    pub(crate) fn remove_items(&mut self, list: NodeId, mut indices: &[usize]) -> Option<()> {
+        let leading = indices.iter().enumerate().take_while(|(rank, index)| rank == *index).count();
+        if leading > 1
+            && let Some(span) = self.layout.leading_items_span(list, leading)
+        {
+            self.push(Edit::deletion(span));
+            indices = &indices[leading..];
+        }
+        for index in indices.iter().rev() {
+            self.remove_item(list, *self.layout.tree.items(list).get(*index)?)?;
+        }
+        Some(())
+    }
+
     /// Applies and verifies the edits.
     pub(crate) fn finish(&self) -> Option<String> {
         finish_all(std::slice::from_ref(self))

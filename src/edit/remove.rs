@@ -98,6 +98,14 @@ impl SourceLayout<'_> {
         extend_by_comma(self.text, index, &span_at)
     }
 
+    /// Returns the text of the first `count` items of a flow list without comments, up to the next one.
+    /// Removed one by one, two of them would claim the same comma.
+    pub(super) fn leading_items_span(&self, list: NodeId, count: usize) -> Option<Span> {
+        let items = self.tree.items(list);
+        let span = Span::new(self.start(*items.first()?), self.start(*items.get(count)?));
+        (self.is_flow(list) && !self.tree.raw(list, self.text).contains('#')).then_some(span)
+    }
+
     /// Returns the text to delete in order to remove one of a map's own entries.
     pub(super) fn entry_removal_span(&self, map: NodeId, key: NodeId) -> Option<Span> {
         let pairs = self.pairs(map);

@@ -185,6 +185,13 @@ pub(crate) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueErro
     Ok((name.to_owned(), value))
 }
 
+/// Parses one value of a capability, `NAME=VALUE`.
+pub(crate) fn parse_capability_value(text: &str) -> Result<(String, String), ValueError> {
+    let parts = text.split_once('=').filter(|(name, value)| !name.is_empty() && !value.is_empty());
+    let (name, value) = parts.ok_or(ValueError::expected("NAME=VALUE, such as generation=gen1"))?;
+    Ok((name.to_owned(), value.to_owned()))
+}
+
 /// Validates a `.gitignore` pattern.
 pub(crate) fn parse_path_pattern(text: &str) -> Result<String, ValueError> {
     let mut builder = ignore::gitignore::GitignoreBuilder::new("");

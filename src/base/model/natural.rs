@@ -17,7 +17,8 @@ pub(crate) fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Orderin
 pub fn compare_naturally(a: &str, b: &str) -> Ordering {
     // Most names share a long prefix, of which only a number at its end can matter.
     let common = a.bytes().zip(b.bytes()).take_while(|(x, y)| x == y).count();
-    let digits = a.as_bytes()[..common].iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
+    let digits =
+        a.as_bytes()[..common].iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
     let mut left = &a.as_bytes()[common - digits..];
     let mut right = &b.as_bytes()[common - digits..];
     loop {

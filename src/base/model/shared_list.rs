@@ -247,7 +247,8 @@ impl<T> From<Vec<T>> for SharedList<T> {
             entries,
             names: OnceLock::new(),
             sorted: OnceLock::new(),
-            first_equal: OnceLock::new(), distinct: OnceLock::new(),
+            first_equal: OnceLock::new(),
+            distinct: OnceLock::new(),
         };
         Self {
             shared: Arc::new(shared),

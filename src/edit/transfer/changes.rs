@@ -58,6 +58,12 @@ pub(super) struct Change<'t> {
 }
 
 impl Change<'_> {
+    /// Whether it removes the only entry of a map, which has to get its new entries first.
+    pub(super) fn empties_map(&self) -> bool {
+        matches!(self.operation, Operation::Remove(_))
+            && self.ancestors.last().is_some_and(|(_, map)| self.current.entries(*map).count() == 1)
+    }
+
     pub(super) fn adds_field(&self) -> bool {
         let Operation::Set { key, .. } = self.operation else {
             return false;

@@ -109,6 +109,7 @@ impl Transfer<'_> {
     ) -> Result<(), Vec<UnresolvedChange>> {
         let original = rendered.clone();
         let initial = texts.clone();
+        let planned = changed_paths(&original, self.intended);
         // The number of origins that had no effect, by path.
         let mut failures: HashMap<String, usize> = HashMap::new();
         let mut rounds = 0..MAX_ROUNDS;
@@ -141,6 +142,16 @@ impl Transfer<'_> {
             // An edit without an effect must not stay in the file, so the others are repeated.
             match result {
                 Some(result) if failed.is_empty() => {
+                    // Further rounds would hide the shift, by moving values between the patch and the base.
+                    let is_unplanned =
+                        |path: &String| !planned.iter().any(|planned| path.starts_with(planned));
+                    if let Some(path) = remaining.into_iter().flatten().find(is_unplanned)
+                        && let change = self.locate(path, &original)
+                        && change.obstacle == TransferObstacle::ShiftedPatch
+                    {
+                        unresolved.push(change);
+                        break;
+                    }
                     *texts = trial;
                     rendered = result;
                     limit = Limit::Unlimited;
@@ -217,7 +228,8 @@ impl Transfer<'_> {
         // Deletions come last, because their text may move to another item.
         let section = || changes.iter().filter(|change| change.section == changes[0].section);
         let order = |change: &Change<'_>| {
-            (matches!(change.operation, Operation::Delete(_)), change.ancestors.len())
+            let is_deletion = matches!(change.operation, Operation::Delete(_));
+            (is_deletion || change.empties_map(), change.ancestors.len())
         };
         let first = section().map(order).min();
         for change in

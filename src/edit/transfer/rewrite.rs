@@ -94,12 +94,18 @@ fn set_entry(
     let keys = new_tree.entries(intended_map).map(|entry| new_tree.key(entry.key));
     let earlier = keys.take_while(|name| *name != key);
     let previous = earlier.filter(|name| layout.own_entry(map, name).is_some()).last();
-    layout.set_entry(
-        map,
-        key,
-        builder.build_item(value).value,
-        (previous.unwrap_or_default(), false),
-    )
+    // A renderer writes every list in block style, so a list of words takes that of the source.
+    let own = layout.own_entry(map, key).map(|(_, old)| old);
+    let mut models = own.into_iter().chain(layout.pairs(map).iter().map(|(_, old)| *old));
+    let is_flow = is_list_of_scalars(new_tree, value)
+        && models.find(|old| is_list_of_scalars(tree, *old)).is_some_and(|old| layout.is_flow(old));
+    let fragment = builder.build_item(value).value.flow_if(is_flow);
+    layout.set_entry(map, key, fragment, (previous.unwrap_or_default(), false))
+}
+
+fn is_list_of_scalars(tree: &Tree<'_>, node: NodeId) -> bool {
+    let items = tree.items(node);
+    !items.is_empty() && items.iter().all(|item| !tree.is_collection(*item))
 }
 
 /// Returns the list that `item` is written in.

@@ -109,7 +109,8 @@ impl BootIndex {
     /// Returns a number that machine types with equal limits share.
     pub(crate) fn group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
         let name = *machine.machine_type.name;
-        let own = if machine.machine_type.is_inherited() { None } else { self.own_groups.get(name) };
+        let own =
+            if machine.machine_type.is_inherited() { None } else { self.own_groups.get(name) };
         own.or_else(|| self.groups.get(name)).copied().unwrap_or_default()
     }
 

@@ -9,6 +9,7 @@ mod contradictions;
 mod evidence;
 mod images;
 mod mapping;
+mod new_types;
 mod plausibility;
 mod properties;
 mod published;
@@ -80,6 +81,23 @@ impl<'c> HardwareIndex<'c> {
         child: &CloudProfile<'_>,
         catalogs: Option<&'c MachineCatalogs>,
     ) -> Self {
+        Self::build(profile, child, catalogs, false)
+    }
+
+    /// Also uses a catalog that names no other cloud, and has only types that the profile lacks so far.
+    pub(crate) fn for_new_types(
+        profile: &CloudProfile<'c>,
+        catalogs: Option<&'c MachineCatalogs>,
+    ) -> Self {
+        Self::build(profile, profile, catalogs, true)
+    }
+
+    fn build(
+        profile: &CloudProfile<'c>,
+        child: &CloudProfile<'_>,
+        catalogs: Option<&'c MachineCatalogs>,
+        accepts_unrelated: bool,
+    ) -> Self {
         let mut index = Self {
             provider: *profile.provider_type,
             catalogs: Vec::new(),
@@ -99,6 +117,12 @@ impl<'c> HardwareIndex<'c> {
                 match assess_relevance(catalog, profile, &types) {
                     Relevance::Describes => index.catalogs.push(catalog),
                     Relevance::Coincidence => index.coincidences.push(catalog),
+                    Relevance::Unrelated
+                        if accepts_unrelated
+                            && catalog.provider.is_none_or(|cloud| cloud == index.provider) =>
+                    {
+                        index.catalogs.push(catalog);
+                    }
                     Relevance::Unrelated => {}
                 }
             }

@@ -99,6 +99,17 @@ impl<'t> MachineName<'t> {
         }
     }
 
+    /// What the sizes of one product line share. On GCP, that includes the class, as in `n2-highmem-`.
+    pub(crate) fn product_line(self) -> Cow<'t, str> {
+        match self.scheme {
+            Some(Scheme::Gcp) => {
+                let class = self.size.split(is_digit).next().unwrap_or_default();
+                format!("{}{class}", self.series).into()
+            }
+            _ => self.stem(),
+        }
+    }
+
     /// Identifies the machine types with the same processor, if the name follows a scheme.
     pub(crate) fn family(self) -> Option<(&'t str, &'t str)> {
         self.scheme.map(|_| (self.series, self.features))
@@ -129,6 +140,14 @@ impl<'t> MachineName<'t> {
             _ => return None,
         };
         Some(NamedProcessor { letter, name, architecture })
+    }
+
+    /// The architecture of a GCP series without accelerators whose name has no letter for a processor.
+    pub(crate) fn default_architecture(self) -> Option<&'static str> {
+        let is_general =
+            matches!(self.lineage()?.0, "c" | "e" | "f" | "h" | "m" | "n" | "t" | "x" | "z");
+        (self.scheme == Some(Scheme::Gcp) && is_general && self.series.ends_with(is_digit))
+            .then_some("amd64")
     }
 
     /// The 4 of `Standard_E16-4s_v5`, which has the memory of a size with 16 CPUs.

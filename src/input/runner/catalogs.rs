@@ -1,17 +1,17 @@
 //! Loads the files of `--machine-catalog` and of its setting.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::Manifests;
-use crate::analysis::Snapshot;
 use crate::analysis::landscape::{InputFile, parse_files};
 use crate::analysis::machine_catalog::coverage::{CatalogCoverage, CoverageRecorder};
 use crate::analysis::machine_catalog::read_catalog;
 use crate::analysis::machine_catalog::unused::CatalogProblem;
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::file::ConfigProblem;
 use crate::base::machine_catalog::{MachineCatalog, MachineCatalogs};
 use crate::host::paths::normalize_path;
@@ -30,7 +30,7 @@ pub(crate) struct CatalogFile {
 
 /// The flag adds to the setting.
 pub(super) fn list_catalogs(
-    request: &InputRequest<'_>,
+    flags: &[PathBuf],
     reader: &InputReader<'_>,
     io: &Io<'_>,
 ) -> Vec<CatalogFile> {
@@ -41,7 +41,7 @@ pub(super) fn list_catalogs(
             files.push(CatalogFile { name, path, is_configured });
         }
     };
-    for path in request.machine_catalogs.unwrap_or_default() {
+    for path in flags {
         add(path.display().to_string(), io.cwd.join(path), false);
     }
     if let Some(config) = reader.config() {
@@ -50,6 +50,24 @@ pub(super) fn list_catalogs(
         }
     }
     files
+}
+
+/// Lists the machine types of the readable catalogs, for completion.
+pub(crate) fn list_catalog_types(
+    flags: &[PathBuf],
+    reader: &InputReader<'_>,
+    io: &Io<'_>,
+) -> BTreeSet<String> {
+    if reader.config().is_some_and(|config| config.confine_catalogs(&io.cwd).is_err()) {
+        return BTreeSet::new();
+    }
+    let files = list_catalogs(flags, reader, io);
+    let catalogs: Vec<_> = files
+        .iter()
+        .filter(|file| file.path.is_file())
+        .filter_map(|file| read_file(file, io).ok())
+        .collect();
+    catalogs.iter().flat_map(|catalog| catalog.types.keys().cloned()).collect()
 }
 
 /// Gives every landscape the catalogs.

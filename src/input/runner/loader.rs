@@ -83,7 +83,7 @@ impl<'a> Loader<'a> {
         if exports.reads_stdin() && names_stdin {
             return Err(CliError::usage("standard input cannot be both an export and a manifest"));
         }
-        let catalogs = list_catalogs(request, &reader, io);
+        let catalogs = list_catalogs(request.machine_catalogs.unwrap_or_default(), &reader, io);
         reader.exports_mut().skip_in_searches(catalogs.iter().map(|file| file.path.clone()));
         Ok(Self { request: *request, reader, paths, with, catalogs })
     }

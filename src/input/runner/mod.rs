@@ -36,6 +36,7 @@ use crate::input::settings::args::{GateArgs, SettingsArgs};
 use crate::input::values::TimeArg;
 use crate::input::{baseline, input_errors, settings};
 
+pub(crate) use catalogs::list_catalog_types;
 pub(crate) use loader::{Loader, RevisionManifests};
 pub(crate) use revisions::ComparedPaths;
 pub(crate) use sections::{for_each_landscape, require_one_landscape};

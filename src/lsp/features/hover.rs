@@ -24,9 +24,8 @@ use crate::lsp::features::blocks::format_error;
 use crate::ops::match_::{HardwareSplit, MappedResult, MatchQuery, MatchResult, QueryResult};
 use crate::output::markdown::escape_paragraph;
 use crate::output::schemas;
-use crate::output::views::match_ as table;
 use crate::output::views::unknown::describe_unknown;
-use crate::output::views::{resolve as resolve_view, uses as uses_view};
+use crate::output::views::{match_ as table, resolve as resolve_view, uses as uses_view};
 
 /// The hover at an offset, as Markdown.
 #[must_use]
@@ -268,6 +267,8 @@ fn describe_users<'u>(
         sources: analysis.sources,
         filter: uses_view::UsageFilter::All,
         expand: false,
+        images: None,
+        selects_pools: false,
     };
     Some(escape_paragraph(&table.describe_usage(entry)))
 }

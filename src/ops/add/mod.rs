@@ -16,6 +16,7 @@ mod flavor_keys;
 mod flavors;
 mod inherited;
 mod losses;
+pub(crate) mod machine_types;
 mod previous_stage;
 mod profile_rows;
 mod promotion;

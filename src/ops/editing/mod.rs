@@ -4,6 +4,7 @@ mod entries;
 mod families;
 mod review;
 mod selection;
+mod targets;
 
 use std::collections::BTreeMap;
 
@@ -15,10 +16,13 @@ pub(crate) use review::{
 pub use selection::EditInputs;
 pub(super) use selection::require_editable;
 pub(crate) use selection::{EditError, EditTarget, list_edit_targets};
+pub(crate) use targets::{EditedProfile, ProfileChoice};
 
+use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
+use crate::analysis::{Manifests, Snapshot};
 use crate::apply::rejections_caused_by;
-use crate::base::config::Settings;
+use crate::base::config::{Preview, Settings};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::compare::plan::{
@@ -60,6 +64,21 @@ impl EditedFiles {
     /// Parses the edited copies.
     pub(crate) fn parse(&self) -> Vec<ParsedFile<'_>> {
         parse_files(&self.sources, &self.copies.values().copied().collect::<Vec<_>>())
+    }
+
+    /// Calls `visit` with the objects of `files` after the edit. They have their former positions.
+    pub(super) fn with_snapshot<R>(
+        &self,
+        files: &[ParsedFile<'_>],
+        settings: &Settings,
+        visit: impl FnOnce(&Snapshot<'_>) -> R,
+    ) -> R {
+        let parsed = self.parse();
+        let copies: BTreeMap<_, _> = self.copies.keys().zip(&parsed).collect();
+        let files = files.iter().map(|file| copies.get(&file.file).copied().unwrap_or(file));
+        let manifests = Manifests::with_preview(files, [], Preview::default())
+            .with_shoot_form(ShootForm::Stored);
+        visit(&manifests.snapshot(&self.sources, &settings.provider_rules))
     }
 
     /// Returns the errors that applying the edit to the deployed `files` causes, in any object.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use super::next_edit::{NextEdit, RetirementAction};
+use super::next_edit::{NextEdit, NextEditKind};
 use super::{EntryRemoval, deprecation, removal};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::resolution::extension::ProfileExtension;
@@ -36,6 +36,11 @@ pub(super) struct ValidatedEdit {
 }
 
 impl ValidatedEdit {
+    /// Whether the edit is impossible, or the API server would reject it.
+    pub(super) fn has_problem(&self) -> bool {
+        self.texts.is_none() || !self.rejections.is_empty() || self.remaining_errors > 0
+    }
+
     /// Returns the `text` and the `removal` of one entry's plan.
     pub(super) fn describe(
         &self,
@@ -44,11 +49,11 @@ impl ValidatedEdit {
     ) -> (Option<String>, Option<EntryRemoval>) {
         let texts = self.texts.as_ref();
         match &edit.action {
-            RetirementAction::Nothing => (None, None),
-            RetirementAction::Deprecate | RetirementAction::Reschedule => {
+            NextEditKind::Nothing => (None, None),
+            NextEditKind::Deprecate | NextEditKind::Reschedule => {
                 (texts.map(|texts| texts[&profile.file].clone()), None)
             }
-            RetirementAction::Remove(items) => {
+            NextEditKind::Remove(items) => {
                 let files: BTreeSet<FileId> = items.iter().map(|item| item.file).collect();
                 let select = |texts: &BTreeMap<FileId, String>| {
                     files.iter().map(|file| (*file, texts[file].clone())).collect()
@@ -129,8 +134,8 @@ impl<'a> CombinedEdit<'_, 'a> {
             for edit in edits {
                 let (entry, date) = (edit.request.entry, edit.request.notice);
                 match edit.action {
-                    RetirementAction::Nothing => {}
-                    RetirementAction::Deprecate => {
+                    NextEditKind::Nothing => {}
+                    NextEditKind::Deprecate => {
                         deprecation::deprecate_entry(
                             &mut editor,
                             item,
@@ -139,10 +144,10 @@ impl<'a> CombinedEdit<'_, 'a> {
                             self.settings.now,
                         )?;
                     }
-                    RetirementAction::Reschedule => {
+                    NextEditKind::Reschedule => {
                         deprecation::set_expiration_date(&mut editor, item, entry, date)?;
                     }
-                    RetirementAction::Remove(_) => removed.push(entry),
+                    NextEditKind::Remove(_) => removed.push(entry),
                 }
             }
             // A removal shifts the other entries, so it comes last.
@@ -162,9 +167,9 @@ impl<'a> CombinedEdit<'_, 'a> {
     fn list_objects(&self) -> Vec<(&'a DecodedObject<'a>, Vec<&NextEdit<'a>>)> {
         let targets = self.edits.iter().flat_map(|edit| {
             let items = match &edit.action {
-                RetirementAction::Nothing => Vec::new(),
-                RetirementAction::Deprecate | RetirementAction::Reschedule => vec![self.profile],
-                RetirementAction::Remove(items) => items.clone(),
+                NextEditKind::Nothing => Vec::new(),
+                NextEditKind::Deprecate | NextEditKind::Reschedule => vec![self.profile],
+                NextEditKind::Remove(items) => items.clone(),
             };
             items.into_iter().map(move |item| (item.object_id(), (item, edit)))
         });
@@ -178,7 +183,7 @@ impl<'a> CombinedEdit<'_, 'a> {
     fn list_removed_machine_types(self) -> HashSet<&'a str> {
         let removed = self.edits.iter().filter(|edit| {
             edit.request.entry.what == EntryKind::MachineType
-                && matches!(edit.action, RetirementAction::Remove(_))
+                && matches!(edit.action, NextEditKind::Remove(_))
                 && !edit.is_redefined
         });
         removed.map(|edit| edit.request.entry.name).collect()

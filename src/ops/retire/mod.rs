@@ -2,6 +2,7 @@
 //! accepts, and the resulting maintenance updates.
 
 mod affected_shoots;
+pub(crate) mod capability;
 mod combined_edit;
 mod deprecation;
 mod expiring;

@@ -15,12 +15,12 @@ pub(super) struct NextEdit<'a> {
     pub is_override: bool,
     pub date: Option<Time>,
     pub until: Option<Time>,
-    pub action: RetirementAction<'a>,
+    pub action: NextEditKind<'a>,
     /// Whether a NamespacedCloudProfile has its own machine type of this name.
     pub is_redefined: bool,
 }
 
-pub(super) enum RetirementAction<'a> {
+pub(super) enum NextEditKind<'a> {
     Nothing,
     Deprecate,
     /// Sets only the date of an override.
@@ -70,16 +70,16 @@ impl<'a> NextEdit<'a> {
             RetirementState::Announce
                 if is_override && version.is_some_and(|version| version.stages().is_empty()) =>
             {
-                RetirementAction::Reschedule
+                NextEditKind::Reschedule
             }
-            RetirementState::Announce => RetirementAction::Deprecate,
-            _ if !allow_removal => RetirementAction::Nothing,
-            RetirementState::Removable => RetirementAction::Remove(vec![item]),
+            RetirementState::Announce => NextEditKind::Deprecate,
+            _ if !allow_removal => NextEditKind::Nothing,
+            RetirementState::Removable => NextEditKind::Remove(vec![item]),
             // The API server rejects the removal while a child lists the version, so children go first.
             RetirementState::InUse if usage.is_unused_by_shoots() && until.is_none() => {
-                RetirementAction::Remove(usage.children.clone())
+                NextEditKind::Remove(usage.children.clone())
             }
-            _ => RetirementAction::Nothing,
+            _ => NextEditKind::Nothing,
         };
         Self { request, state, is_override, date, until, action, is_redefined: usage.is_redefined }
     }

@@ -19,7 +19,7 @@ use crate::analysis::reused_bindings::link_reused_bindings;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
@@ -51,7 +51,7 @@ type ReportPlan<'r> =
 pub(crate) fn plan_retirements(
     inputs: EditInputs<'_>,
     requests: &[RetireRequest<'_>],
-    (mut allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
+    (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
     report: ReportPlan<'_>,
 ) -> Result<PlanOutcome, EditError> {
@@ -76,33 +76,17 @@ pub(crate) fn plan_retirements(
         .map_or(spec, |effective| &effective.profile);
     let usages: Vec<_> =
         requests.iter().map(|request| EntryUsage::new(&snapshot, profile, request.entry)).collect();
-    let decide = |allow_removal| -> Vec<NextEdit<'_>> {
-        let entries = requests.iter().zip(&usages);
-        entries
-            .map(|(request, usage)| {
-                NextEdit::new(item, spec, parent, usage, *request, allow_removal, now)
-            })
-            .collect()
-    };
-    let mut edits = decide(allow_removal);
-    // While one patch version is in its notice period, the others remain as upgrade targets.
-    if is_version && edits.len() > 1 && edits.iter().any(|edit| edit.state.is_before_expiration()) {
-        allow_removal = false;
-        edits = decide(allow_removal);
-    }
+    let (edits, allow_removal) = decide_edits(requests, allow_removal, |index, allow_removal| {
+        NextEdit::new(item, spec, parent, &usages[index], requests[index], allow_removal, now)
+    });
     let validated =
         CombinedEdit { profile: item, parent, edits: &edits, settings }.validate(sources, &files);
     let lost_upgrade_paths = find_lost_upgrade_paths(profile, &edits, &snapshot, now);
     let mut storage = AssessmentStorage::default();
     let assessment = (!validated.files.copies.is_empty())
         .then(|| validated.files.assess(inputs.inputs, policy, settings, &mut storage));
-    if edits.len() > 1
-        && (validated.texts.is_none()
-            || !validated.rejections.is_empty()
-            || validated.remaining_errors > 0
-            || !lost_upgrade_paths.is_empty()
-            || assessment.as_ref().is_some_and(is_harmful))
-    {
+    let has_problem = validated.has_problem() || !lost_upgrade_paths.is_empty();
+    if edits.len() > 1 && (has_problem || assessment.as_ref().is_some_and(is_harmful)) {
         return Ok(PlanOutcome::PlanSeparately { allow_removal });
     }
 
@@ -135,11 +119,8 @@ pub(crate) fn plan_retirements(
         let (text, removal) = validated.describe(edit, item);
         let version = find_version(merged, entry);
         let classification = version.map(|version| version.classification_at(now));
-        let is_unannounced_removal = edit.removes_offer()
-            && removal.is_some()
-            && classification.is_some_and(|current| {
-                current.is_active() && current != Classification::Deprecated
-            });
+        let is_unannounced_removal =
+            edit.removes_offer() && removal.is_some() && classification.is_some_and(is_offered);
         // The removal of an unused entry forces no update.
         let validation = validation.as_ref().filter(|_| removal.is_none());
         let unknown = validation
@@ -177,14 +158,7 @@ pub(crate) fn plan_retirements(
                 && is_highest_version(entry.name, &others),
             are_elsewhere: uses.shoots > 0 && nearby_shoot.is_none(),
             others,
-            stuck: stuck
-                .iter()
-                .filter(|missing| {
-                    (missing.image.unwrap_or_default(), missing.version)
-                        == (entry.image, entry.name)
-                })
-                .cloned()
-                .collect(),
+            stuck: select_missing_paths(&stuck, entry),
             diff: None,
             lost_upgrade_paths: lost_upgrade_paths.clone(),
             is_override: edit.is_override,
@@ -196,14 +170,43 @@ pub(crate) fn plan_retirements(
             projects: projects.clone(),
             unknown,
         };
-        match &assessment {
-            Some(assessment) if retirement.edited_texts().next().is_some() => {
-                report(add_assessment(retirement, assessment), &affected, Some(assessment));
-            }
-            _ => report(retirement, &affected, None),
-        }
+        let assessment = assessment.as_ref().filter(|_| retirement.edited_texts().next().is_some());
+        report(add_assessment(retirement, assessment), &affected, assessment);
     }
     Ok(PlanOutcome::Reported)
+}
+
+/// Returns the next edit of each entry, and whether a removal was allowed. `decide` gets an entry's position.
+fn decide_edits<'a>(
+    requests: &[RetireRequest<'_>],
+    allow_removal: bool,
+    decide: impl Fn(usize, bool) -> NextEdit<'a>,
+) -> (Vec<NextEdit<'a>>, bool) {
+    let decide_all = |allow_removal| -> Vec<_> {
+        (0..requests.len()).map(|index| decide(index, allow_removal)).collect()
+    };
+    let edits = decide_all(allow_removal);
+    let is_version = requests[0].entry.what != EntryKind::MachineType;
+    // While one patch version is in its notice period, the others remain as upgrade targets.
+    if is_version && edits.len() > 1 && edits.iter().any(|edit| edit.state.is_before_expiration()) {
+        return (decide_all(false), false);
+    }
+    (edits, allow_removal)
+}
+
+/// Whether a version is available without any notice of its end.
+fn is_offered(classification: CurrentClassification<'_>) -> bool {
+    classification.is_active() && classification != Classification::Deprecated
+}
+
+fn select_missing_paths<'a>(
+    all: &[MissingUpgradePath<'a>],
+    entry: EntryKey<'_>,
+) -> Vec<MissingUpgradePath<'a>> {
+    let is_own = |missing: &&MissingUpgradePath<'a>| {
+        (missing.image.unwrap_or_default(), missing.version) == (entry.image, entry.name)
+    };
+    all.iter().filter(is_own).cloned().collect()
 }
 
 fn is_harmful(assessment: &Assessment<'_>) -> bool {
@@ -211,7 +214,10 @@ fn is_harmful(assessment: &Assessment<'_>) -> bool {
 }
 
 /// Completes a plan with the effects of its next edit.
-fn add_assessment<'a>(plan: Retirement<'a>, assessment: &Assessment<'a>) -> Retirement<'a> {
+fn add_assessment<'a>(plan: Retirement<'a>, assessment: Option<&Assessment<'a>>) -> Retirement<'a> {
+    let Some(assessment) = assessment else {
+        return plan;
+    };
     let failing = find_broken_maintenance(assessment);
     let breaks_maintenance = failing.is_some();
     let failing_shoots: Vec<_> = failing.into_iter().flatten().collect();

@@ -91,7 +91,7 @@ pub(super) fn remove_entries(
 
 /// Removes list items. If the list becomes empty, it is removed too, along with an image or a
 /// `kubernetes` section that has no other purpose.
-fn remove_items(
+pub(super) fn remove_items(
     editor: &mut ObjectEditor<'_>,
     item: &DecodedObject<'_>,
     list: &FieldPath,
@@ -99,11 +99,11 @@ fn remove_items(
     is_inherited: bool,
 ) -> Option<()> {
     let tree = &item.document.tree;
-    let node = item.find_node(list)?;
+    let node = tree.target(item.find_node(list)?);
     let items = tree.items(node);
     if indices.is_empty() || items.len() > indices.len() {
+        editor.remove_items(node, indices)?;
         for index in indices.iter().rev() {
-            editor.remove_item(node, *items.get(*index)?)?;
             let expected = editor.expected_at(list)?.as_array_mut()?;
             (*index < expected.len()).then(|| expected.remove(*index))?;
         }

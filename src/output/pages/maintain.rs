@@ -79,7 +79,14 @@ pub(crate) fn render_maintain_page(
         sections.push(PageSection::new(id, heading, body));
     }
     if uses.shoots + uses.children > 0 {
-        let view = UsesView { uses, sources, filter: UsageFilter::Used, expand: true };
+        let view = UsesView {
+            uses,
+            sources,
+            filter: UsageFilter::Used,
+            expand: true,
+            images: None,
+            selects_pools: false,
+        };
         let body = view.markdown().quiet(quiet).html();
         sections.push(PageSection::new("uses", "Usage", body));
     }

@@ -11,6 +11,7 @@ mod machine_types;
 pub(crate) mod maintain;
 pub(crate) mod match_;
 pub(crate) mod migrate;
+pub(crate) mod new_machine_types;
 pub(crate) mod projects;
 pub(crate) mod render;
 pub(crate) mod resolve;

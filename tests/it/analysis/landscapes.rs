@@ -513,8 +513,8 @@ fn prefixes_resolve_against_the_old_profile() {
         let csv = change.plain.run(&["uses", "old", "-f", "csv"]).stdout;
         let row = |line: &&str| line.contains(&format!(",{},listed,", versions[1]));
         let row = csv.lines().find(row).unwrap();
-        let end = format!(",{},false,old/dev/web.yaml", versions[0]);
-        assert!(row.ends_with(&end), "{csv}");
+        let cells = format!(",{},false,old/dev/web.yaml,", versions[0]);
+        assert!(row.contains(&cells), "{csv}");
     }
 }
 

@@ -121,6 +121,89 @@ fn rollout_with_helm() {
     assert_eq!(read(&dir, "chart/values.yaml"), values(&profile));
 }
 
+/// Runs the edits of the guide to hardware on the profile in `dir`.
+fn follow_hardware_guide(dir: &Dir) {
+    let catalog = root().join("testdata/fixtures/hardware-life/catalog.csv");
+    let cluster = Dir::with(&[("export.yaml", &hardware_fixture("web.yaml"))]);
+    let export = cluster.path().join("export.yaml");
+    let commands: [&[&str]; 4] = [
+        &["add", "machine-type", "g3-*", "--machine-catalog", catalog.to_str().unwrap()],
+        &["retire", "machine-type", "g1-medium"],
+        &["retire", "capability", "bootMode=bios"],
+        &["retire", "capability", "bootMode"],
+    ];
+    for command in commands {
+        let ran = dir.run(&[command, &["--write", "--stored", export.to_str().unwrap()]].concat());
+        assert_eq!(ran.exit.code(), 0, "{command:?}\n{}{}", ran.stdout, ran.stderr);
+    }
+}
+
+fn hardware_fixture(name: &str) -> String {
+    fs::read_to_string(root().join("testdata/fixtures/hardware-life").join(name)).unwrap()
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn hardware_is_edited_alike_in_every_layout() {
+    let profile = hardware_fixture("profile.yaml");
+    let plain = Dir::with(&[("profile.yaml", &profile)]);
+    follow_hardware_guide(&plain);
+    let expected = read(&plain, "profile.yaml");
+    assert!(expected.contains("g3-large") && !expected.contains("bootMode"), "{expected}");
+
+    let overlay = Dir::with(&[
+        (".cpcap.yaml", "landscapes: [{name: live, sources: [{kustomize: live}]}]\n"),
+        ("base/kustomization.yaml", "resources: [profile.yaml]\n"),
+        ("base/profile.yaml", &profile),
+        ("live/kustomization.yaml", "resources: [../base]\ncommonAnnotations: {stage: live}\n"),
+    ]);
+    follow_hardware_guide(&overlay);
+    assert_eq!(read(&overlay, "base/profile.yaml"), expected);
+
+    let values = |profile: &str| format!("spec:\n{}", profile.split_once("spec:\n").unwrap().1);
+    let header = profile.split_once("spec:\n").unwrap().0;
+    let template = format!("{header}spec:\n  {{{{- toYaml .Values.spec | nindent 2 }}}}\n");
+    let chart = Dir::with(&[
+        (".cpcap.yaml", "landscapes: [{name: live, sources: [{helm: {chart: chart}}]}]\n"),
+        ("chart/Chart.yaml", "apiVersion: v2\nname: profiles\nversion: 1.0.0\n"),
+        ("chart/templates/profile.yaml", &template),
+        ("chart/values.yaml", &values(&profile)),
+    ]);
+    follow_hardware_guide(&chart);
+    assert_eq!(read(&chart, "chart/values.yaml"), values(&expected));
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn a_shifted_patch_is_not_hidden_by_moving_values() {
+    let profile = hardware_fixture("profile.yaml");
+    let catalog = hardware_fixture("catalog.csv") + "g1-small,2,0,4Gi,amd64,bios\n";
+    for index in [0, 1] {
+        let overlay = format!(
+            "resources: [../base]\npatches:\n- target: {{kind: CloudProfile}}\n  patch: |\n    \
+             - {{op: replace, path: /spec/machineTypes/{index}/cpu, value: 4000m}}\n"
+        );
+        let dir = Dir::with(&[
+            (".cpcap.yaml", "landscapes: [{name: live, sources: [{kustomize: live}]}]\n"),
+            ("base/kustomization.yaml", "resources: [profile.yaml]\n"),
+            ("base/profile.yaml", &profile),
+            ("live/kustomization.yaml", &overlay),
+            ("catalog.csv", &catalog),
+        ]);
+        let add = |name| {
+            dir.run(&["add", "machine-type", name, "--machine-catalog", "catalog.csv", "--write"])
+        };
+        let ran = add("g1-small");
+        assert_eq!(ran.exit.code(), 2, "{}", ran.stderr);
+        assert!(ran.stderr.contains("shifts the list index at live/kust"), "{}", ran.stderr);
+        assert_eq!(read(&dir, "base/profile.yaml"), profile);
+        // A type at the end of the list shifts nothing.
+        let ran = add("g3-large");
+        assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
+        assert_eq!(read(&dir, "live/kustomization.yaml"), overlay);
+    }
+}
+
 /// Adds a version to a shared base. The mock renderer runs `problem` on its `nth` call. Returns whether
 /// the command succeeded, and the base.
 fn add_with_faulty_renderer(problem: &str, nth: usize) -> (bool, String) {

@@ -342,12 +342,14 @@ fn no_hidden_character_reaches_a_terminal() {
     let image = word("linux");
     let large = word("large");
     let old = word("1.29.0-");
+    let capability = word("boot");
     for (command, entry_args) in [
         ("retire", &["kubernetes", "1.30.3"][..]),
         ("retire", &["kubernetes", &old]),
         ("retire", &["image", &image, "2.0.0"]),
         ("retire", &["machine-type", &large, "--notice", "90d"]),
         ("retire", &["machine-type", "largo"]),
+        ("retire", &["capability", &capability]),
         ("add", &["kubernetes", "1.32.0", "--like", "1.31.1"]),
         ("add", &["kubernetes", "1.32.0", "--like", "1.31.2"]),
         ("add", &["image", &image, "2.1.0", "--like", "2.0.0"]),

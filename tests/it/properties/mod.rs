@@ -2,6 +2,7 @@
 
 pub(crate) mod algebra;
 mod answers;
+mod capability_retirement;
 mod catalogs;
 pub(crate) mod commands;
 pub(crate) mod corpus;

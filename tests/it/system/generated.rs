@@ -152,6 +152,8 @@ fn json_schemas() {
         "migrate",
         "resolve",
         "retire",
+        "retire-capability",
+        "add-machine-type",
         "rules",
         "settings",
         "table",

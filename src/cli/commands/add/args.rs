@@ -8,7 +8,7 @@ use crate::cli::edits::EditInputArgs;
 use crate::input::flags::{CatalogArgs, ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::input::values::{self, TimeArg};
 
-/// Add a Kubernetes or image version, or promote one from preview.
+/// Add a version or machine types, or promote a version from preview.
 ///
 /// Uses an existing version as a template. The new version gets the same flavors, architectures and
 /// regions, and its own `providerConfig` entry. The expiration date and image references such as
@@ -19,23 +19,28 @@ use crate::input::values::{self, TimeArg};
 ///
 /// The output shows which flavor each machine type gets, which default versions change, and which
 /// Shoots will be upgraded automatically.
+///
+/// A machine type gets its sizes and capabilities from `--machine-catalog`, and then from the cloud's
+/// naming scheme. A glob such as 'm7i.*' adds a family. Nothing is written while a value is unknown.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap add [OPTIONS] <KIND> <NAME>... [PATH]...")]
 #[command(mut_arg("quiet", |arg| arg.help("Omit summaries")))]
 pub(in crate::cli) struct AddArgs {
-    /// Kind of version to add.
+    /// Kind of entry to add.
     #[arg(value_enum, value_name = "KIND")]
     pub what: AddWhat,
-    /// Version to add, such as `1.34.1` or `gardenlinux 1877.3.0`.
+    /// Entry to add, such as `1.34.1`, `gardenlinux 1877.3.0` or `m7i.large`.
     ///
     /// Any further arguments are paths to profiles.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
-    /// Existing version to copy.
+    /// Existing version or machine type to copy.
     ///
     /// Defaults to the nearest lower version.
-    #[arg(long, value_name = "VERSION")]
+    ///
+    /// A machine type supplies the capabilities that the catalog lacks, and fields such as `storage`.
+    #[arg(long, value_name = "NAME")]
     pub like: Option<String>,
     /// Read image references from release manifests or lists.
     ///
@@ -116,13 +121,15 @@ impl AddArgs {
     }
 }
 
-/// Kind of version to add.
+/// Kind of entry to add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum AddWhat {
     /// A Kubernetes version.
     Kubernetes,
     /// A version of a machine image.
     Image,
+    /// Machine types from a catalog.
+    MachineType,
     /// Only accepted in order to point to `cpcap migrate`.
     #[value(hide = true)]
     Capability,
@@ -153,12 +160,14 @@ pub(in crate::cli) enum AddFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edit is rejected or breaks maintenance (blank image references do not count)
-  2  The version cannot be added or promoted, or the input is unreadable
+  1  The edit is rejected or breaks maintenance (blank image references do not count), or a new
+     machine type gets no image that boots
+  2  The entry cannot be added or promoted, or the input is unreadable
 
 Examples:
   cpcap add image gardenlinux 1877.3.0 --all-profiles --artifacts release/
   cpcap add kubernetes 1.34.4 --all-profiles --deprecate-previous --notice 90d --write
   cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
   cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff
-  cpcap add image gardenlinux 1877.3.0 --classification supported --deprecate-previous --write";
+  cpcap add image gardenlinux 1877.3.0 --classification supported --deprecate-previous --write
+  cpcap add machine-type 'Standard_D*s_v6' --machine-catalog skus.json --diff";

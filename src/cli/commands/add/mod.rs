@@ -1,15 +1,15 @@
-//! `cpcap add`: adds or promotes a version in one or all profiles.
+//! `cpcap add`: adds or promotes a version in one or all profiles, or adds machine types.
 
 pub(in crate::cli) mod args;
 mod artifact_files;
+mod machine_types;
 mod previous_stage;
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::Manifests;
 use crate::analysis::landscape::{Landscape, parse_files};
-use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
+use crate::analysis::{Manifests, messages};
 use crate::base::model::lifecycle::Classification;
 use crate::cli::edits::{
     EditCommand, PendingEdits, Refusals, ReportFormat, expiration_date, focus_inputs,
@@ -32,6 +32,10 @@ use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 
 pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = parse_entry(args, &io.cwd)?;
+    let is_machine_type = args.what == AddWhat::MachineType;
+    if is_machine_type {
+        machine_types::reject_version_options(args)?;
+    }
     let artifacts = artifact_files::read_artifacts(args, entry.name, &paths, io)?;
     let request = InputRequest {
         machine_catalogs: args.catalogs.files(),
@@ -56,11 +60,15 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         force: args.force,
         expand: args.expand,
         may_need_server_side: false,
-        may_promote: args.classification != Some(NewClassification::Preview),
+        may_promote: !is_machine_type && args.classification != Some(NewClassification::Preview),
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {
-        add_to_landscape(args, entry, &paths, artifacts.as_ref(), loaded, edits, io)
+        if is_machine_type {
+            machine_types::add_to_landscape(args, entry.name, loaded, edits, io)
+        } else {
+            add_to_landscape(args, entry, &paths, artifacts.as_ref(), loaded, edits, io)
+        }
     })
 }
 
@@ -281,6 +289,7 @@ fn parse_entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Ve
     let kind = match args.what {
         AddWhat::Kubernetes => EntryKind::KubernetesVersion,
         AddWhat::Image => EntryKind::ImageVersion,
+        AddWhat::MachineType => EntryKind::MachineType,
         AddWhat::Capability => {
             return Err(CliError::usage(
                 "to add a capability, use `cpcap migrate --capability NAME=VALUE,VALUE`",

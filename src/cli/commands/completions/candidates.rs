@@ -49,6 +49,7 @@ pub(super) fn attach_candidates(
     let commands: Vec<(String, String)> = cli.get_subcommands().map(describe_command).collect();
     let mut cli = cli.mut_subcommands(|subcommand| {
         let is_lint = subcommand.get_name() == "lint";
+        let adds_entries = subcommand.get_name() == "add";
         subcommand.mut_args(|arg: Arg| match arg.get_long() {
             Some("machine-type") => arg.add(from_line(profile_names::complete_machine_types)),
             Some("image") => arg.add(from_line(profile_names::complete_images)),
@@ -63,6 +64,8 @@ pub(super) fn attach_candidates(
                 }))
             }
             Some("like") => arg.add(from_line(profile_names::complete_existing_versions)),
+            Some("flavor") => arg.add(from_line(profile_names::complete_flavors)),
+            Some("provider-image") => arg.add(from_line(profile_names::complete_provider_images)),
             Some("region") => arg.add(from_line(profile_names::complete_regions)),
             Some("shoot") => arg.add(from_line(profile_names::complete_shoots)),
             Some("landscape") => arg.add(from_line(profile_names::complete_landscapes)),
@@ -85,6 +88,9 @@ pub(super) fn attach_candidates(
                 arg.add(ArgValueCandidates::new(complete_gardener_versions))
             }
             Some("feature-gate") => arg.add(ArgValueCandidates::new(complete_feature_gates)),
+            None if arg.get_id() == "names" && adds_entries => {
+                arg.add(from_line(profile_names::complete_new_entry))
+            }
             None if arg.get_id() == "names" => arg.add(from_line(profile_names::complete_entry)),
             None if arg.get_id() == "command" => arg.add(fixed_candidates(commands.clone())),
             None if arg.get_id() == "rules" => arg.add(ArgValueCandidates::new(complete_selectors)),

@@ -9,16 +9,20 @@ use clap::{Args, Command, FromArgMatches};
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::base::config::ProviderRules;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::manifests::{PROFILE_KINDS, read_manifests};
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::gardener::matching::NamePattern;
+use crate::gardener::provider::lookup::references::list_global_references;
 use crate::host::Io;
 use crate::input::exports::ExportSample;
 use crate::input::flags::InputArgs;
 use crate::input::reader::InputReader;
+use crate::input::runner::list_catalog_types;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;
@@ -33,6 +37,10 @@ enum ProfileList {
     ImageVersions(Vec<NamePattern>),
     KubernetesVersions,
     Regions,
+    Capabilities,
+    /// The values of one capability.
+    CapabilityValues(String),
+    ProviderImages,
 }
 
 impl ProfileList {
@@ -42,7 +50,12 @@ impl ProfileList {
     }
 
     /// Returns each name with its description.
-    fn names<'t>(&self, profile: &CloudProfile<'t>) -> Vec<(&'t str, &'t str)> {
+    fn names<'t>(
+        &self,
+        item: &DecodedObject<'t>,
+        profile: &CloudProfile<'t>,
+    ) -> Vec<(&'t str, &'t str)> {
+        let definitions = profile.machine_capabilities.iter();
         match self {
             Self::MachineTypes => {
                 profile.machine_types.iter().map(|machine| (*machine.name, "")).collect()
@@ -63,6 +76,29 @@ impl ProfileList {
                 profile.kubernetes_versions.iter().map(|entry| (*entry.version, "")).collect()
             }
             Self::Regions => profile.regions.iter().map(|region| (*region.name, "")).collect(),
+            Self::Capabilities => definitions.map(|definition| (*definition.name, "")).collect(),
+            Self::CapabilityValues(name) => {
+                let named = definitions.filter(|definition| *definition.name == name);
+                named
+                    .flat_map(|definition| definition.values.iter())
+                    .map(|value| (value.value, ""))
+                    .collect()
+            }
+            Self::ProviderImages => {
+                let extension = ProfileExtension::at(
+                    item.cursor(),
+                    *profile.provider_type,
+                    &ProviderRules::default(),
+                );
+                let part = extension.and_then(|extension| extension.part);
+                let mut names = Vec::new();
+                for (_, _, version) in part.iter().flat_map(|part| part.config.entries()) {
+                    let global = list_global_references(version).map(|reference| *reference.value);
+                    let regional = version.mappings().map(|mapping| *mapping.reference);
+                    names.extend(global.chain(regional).map(|name| (name, *version.version)));
+                }
+                names
+            }
         }
     }
 }
@@ -91,6 +127,7 @@ pub(super) fn complete_entry(line: &CommandLine) -> Vec<CompletionCandidate> {
     let list = match words[..] {
         ["kubernetes"] => ProfileList::KubernetesVersions,
         ["machine-type"] => ProfileList::MachineTypes,
+        ["capability"] => return complete_capability(line, &[]),
         ["image"] => return complete_image_reference(line, &[]),
         ["image", image] if !image.contains(':') => ProfileList::for_images([image]),
         _ => {
@@ -102,11 +139,41 @@ pub(super) fn complete_entry(line: &CommandLine) -> Vec<CompletionCandidate> {
     load_candidates(line, &[], &list)
 }
 
-/// Completes `add --like` with the versions that can be copied.
+/// Like [`complete_entry`], with the machine types of the catalogs instead of those of the profile.
+pub(super) fn complete_new_entry(line: &CommandLine) -> Vec<CompletionCandidate> {
+    if line.positionals != ["machine-type"] {
+        return complete_entry(line);
+    }
+    with_reader(line, MAX_FILE_SIZE, |reader, io| {
+        let flags: Vec<PathBuf> =
+            line.values("machine-catalog").into_iter().map(PathBuf::from).collect();
+        to_candidates(list_catalog_types(&flags, reader, io))
+    })
+}
+
+pub(super) fn complete_flavors(line: &CommandLine) -> Vec<CompletionCandidate> {
+    complete_capability(line, &line.positionals)
+}
+
+pub(super) fn complete_provider_images(line: &CommandLine) -> Vec<CompletionCandidate> {
+    load_candidates(line, &line.positionals, &ProfileList::ProviderImages)
+}
+
+/// Completes `NAME` or `NAME=VALUE`.
+fn complete_capability(line: &CommandLine, paths: &[String]) -> Vec<CompletionCandidate> {
+    let Some((name, _)) = line.current_list().pop().and_then(|word| word.split_once('=')) else {
+        return load_candidates(line, paths, &ProfileList::Capabilities);
+    };
+    let values = load_candidates(line, paths, &ProfileList::CapabilityValues(name.to_owned()));
+    values.into_iter().map(|value| value.add_prefix(format!("{name}="))).collect()
+}
+
+/// Completes `add --like` with the entries that can be copied.
 pub(super) fn complete_existing_versions(line: &CommandLine) -> Vec<CompletionCandidate> {
     let list = match line.positionals.first().map(String::as_str) {
         Some("kubernetes") => ProfileList::KubernetesVersions,
         Some("image") => ProfileList::for_images(line.positionals.get(1).map(String::as_str)),
+        Some("machine-type") => ProfileList::MachineTypes,
         _ => return Vec::new(),
     };
     load_candidates(line, line.positionals.get(2..).unwrap_or_default(), &list)
@@ -257,7 +324,7 @@ fn list_names(
         let Some(profile) = item.body.profile() else {
             continue;
         };
-        for (name, description) in list.names(profile) {
+        for (name, description) in list.names(item, profile) {
             if is_insertable(name) && seen.insert(name) {
                 let is_safe = !description.is_empty() && description.chars().all(is_plain);
                 candidates.push(

@@ -6,7 +6,7 @@ use crate::cli::edits::EditInputArgs;
 use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::input::values::{self, TimeArg};
 
-/// Deprecate and remove a version or machine type.
+/// Deprecate and remove a version, machine type or capability.
 ///
 /// Plans the removal as a sequence of edits that the API server accepts. Lists the affected Shoots
 /// and their upgrade dates. A version or machine type is removed in one run if no Shoot needs it.
@@ -14,6 +14,9 @@ use crate::input::values::{self, TimeArg};
 /// version gets an expiration date, and a machine type gets `usable: false`. The second run removes
 /// the entry once it is unused. A prefix such as 1.32 covers all of its patch versions, and a
 /// glob such as 'm4.*' covers all matching machine types.
+///
+/// For a capability or one of its values, the plan lists the machine types, pools and projects that
+/// still need it. Once nothing does, it is removed everywhere, with the flavors that have no other value.
 ///
 /// `--write` makes the edits that are possible now. This may also modify NamespacedCloudProfiles,
 /// including those read with `--with`. If no selected CloudProfile lists the entry, it is retired
@@ -26,7 +29,7 @@ pub(in crate::cli) struct RetireArgs {
     /// Kind of entry to retire.
     #[arg(value_enum, value_name = "KIND")]
     pub what: WhatArg,
-    /// Entry to retire, such as `1.32`, `gardenlinux 1592.2.0` or `m5.large`.
+    /// Entry to retire, such as `1.32`, `gardenlinux 1592.2.0` or `generation=gen1`.
     ///
     /// Any further arguments are paths to profiles.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
@@ -86,6 +89,8 @@ pub(in crate::cli) enum WhatArg {
     Image,
     /// A machine type.
     MachineType,
+    /// A capability, or one of its values.
+    Capability,
 }
 
 /// How Shoots are grouped.
@@ -113,7 +118,7 @@ pub(in crate::cli) enum RetireFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edit is rejected, or maintenance would fail
+  1  The edit is rejected, maintenance would fail, or a capability to remove is still needed
   2  No CloudProfile contains the entry, or the input is unreadable
 
 Examples:
@@ -121,4 +126,5 @@ Examples:
   cpcap retire image gardenlinux 1592.2.0 -p profile.yaml --notice 30d --write
   cpcap retire kubernetes 1.32 --all-profiles --notice 90d --write
   cpcap retire kubernetes 1.32 --stored export.yaml --group-by project
-  cpcap retire machine-type m5.large -p profile.yaml --with shoots/ -f markdown";
+  cpcap retire machine-type m5.large -p profile.yaml --with shoots/ -f markdown
+  cpcap retire capability generation=gen1 -p profile.yaml --stored export.yaml";

@@ -1,6 +1,7 @@
 //! `cpcap retire`: plans the retirement of profile entries and applies the next edit.
 
 pub(in crate::cli) mod args;
+mod capability;
 
 use std::path::{Path, PathBuf};
 
@@ -21,6 +22,7 @@ use crate::input::landscapes::find_unevaluated_mentions;
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::input::values::{self, TimeArg};
 use crate::ops::editing::{EditTarget, list_edit_targets};
+use crate::ops::retire::capability::RetiredCapability;
 use crate::ops::retire::{
     AffectedShoots, DEFAULT_NOTICE_SECONDS, EditInputs, PlanOutcome, RetireRequest, Retirement,
     plan_retirements,
@@ -41,6 +43,11 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
     if args.what == WhatArg::MachineType {
         NamePattern::new(entry.name).map_err(|error| CliError::usage(error.to_string()))?;
     }
+    let retired = (args.what == WhatArg::Capability).then(|| RetiredCapability::parse(entry.name));
+    if retired.is_some() {
+        capability::reject_entry_options(args)?;
+    }
+    let title = retired.map_or_else(|| entry_title(entry), RetiredCapability::title);
     let now = TimeArg::or_now(args.clock.now, io.now);
     let notice = expiration_date(args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)), now)?;
     if args.notice.is_some() && args.what == WhatArg::MachineType {
@@ -71,10 +78,11 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         expand: args.expand,
         may_need_server_side: false,
         may_promote: false,
-        purpose: format!("Retire {}", entry_title(entry).replace('`', "")),
+        purpose: format!("Retire {}", title.replace('`', "")),
     };
-    command.run(&request, io, |loaded, edits, io| {
-        retire_in_landscape(args, (entry, &paths), notice, loaded, edits, io)
+    command.run(&request, io, |loaded, edits, io| match retired {
+        Some(retired) => capability::retire_in_landscape(args, retired, loaded, edits, io),
+        None => retire_in_landscape(args, (entry, &paths), notice, loaded, edits, io),
     })
 }
 
@@ -309,7 +317,8 @@ fn parse_entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>,
     let kind = match args.what {
         WhatArg::Kubernetes => EntryKind::KubernetesVersion,
         WhatArg::Image => EntryKind::ImageVersion,
-        WhatArg::MachineType => EntryKind::MachineType,
+        // A capability is one word too, and only its name is read from the result.
+        WhatArg::MachineType | WhatArg::Capability => EntryKind::MachineType,
     };
     values::parse_entry(kind, &args.names, "cpcap retire image NAME VERSION", cwd)
 }

@@ -66,8 +66,12 @@ pub(in crate::cli) enum OutputSchema {
     Resolve,
     /// Output of `cpcap retire --format json`
     Retire,
+    /// Output of `cpcap retire capability --format json`
+    RetireCapability,
     /// Output of `cpcap add --format json`
     Add,
+    /// Output of `cpcap add machine-type --format json`
+    AddMachineType,
     /// The configuration file, `.cpcap.yaml`
     Config,
     /// Output of `cpcap config --format json`

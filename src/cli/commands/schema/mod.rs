@@ -11,8 +11,7 @@ use crate::base::config::file::Schema;
 use crate::host::{CliResult, Exit, Io};
 use crate::linter::rules;
 use crate::output::findings::JsonReport;
-use crate::output::schemas;
-use crate::output::views;
+use crate::output::{schemas, views};
 
 use args::{OutputSchema, SchemaArgs};
 
@@ -48,6 +47,11 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         OutputSchema::Retire => {
             generator.into_root_schema_for::<views::retire::RetireReport<'static>>()
         }
+        OutputSchema::RetireCapability => {
+            generator.into_root_schema_for::<views::retire::capability::CapabilityReport<'static>>()
+        }
+        OutputSchema::AddMachineType => generator
+            .into_root_schema_for::<views::new_machine_types::NewMachineTypesReport<'static>>(),
         OutputSchema::Add => generator.into_root_schema_for::<views::add::AddReport<'static>>(),
         OutputSchema::Resolve => {
             generator.into_root_schema_for::<views::resolve::ResolveReport<'static>>()

@@ -7,6 +7,7 @@ use clap::{Args, ValueEnum};
 use crate::cli::shoot_selection::ShootArgs;
 use crate::input::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
 use crate::input::settings::args::ReleaseArgs;
+use crate::input::values::parse_capability_value;
 use crate::output::views::uses::UsageFilter;
 
 /// Show which Shoots use each version and machine type.
@@ -38,6 +39,15 @@ pub(in crate::cli) struct UsesArgs {
     /// Show only unused entries.
     #[arg(long, conflicts_with = "shoots", help_heading = "Filters")]
     pub unused: bool,
+    /// Show only the pools whose flavor has a capability value.
+    ///
+    /// The flavor is the one that Gardener chooses for the pool, in its region and its project's
+    /// profile, and the machine type must have the value too. With several values, all must apply.
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_capability_value, value_delimiter = ',', conflicts_with = "unused", help_heading = "Filters")]
+    pub flavor: Vec<(String, String)>,
+    /// Show only the pools that run a provider image, such as an AMI.
+    #[arg(long, value_name = "GLOB", conflicts_with = "unused", help_heading = "Filters")]
+    pub provider_image: Option<String>,
 
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
@@ -61,12 +71,14 @@ pub(in crate::cli) struct UsesArgs {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  2  No profile was found, or the input is unreadable
+  2  No profile was found, none has the given value or image, or the input is unreadable
 
 Examples:
   cpcap uses landscape/
   cpcap uses --unused profile.yaml --with landscape/  # Find entries to remove
   cpcap uses landscape/ --shoot 'garden-shop/*'
+  cpcap uses --flavor generation=gen1 --stored export.yaml
+  cpcap uses --provider-image 'ami-0a1b*' --live
   cpcap uses --format csv landscape/ > uses.csv
   kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml | cpcap uses -";
 
@@ -87,7 +99,8 @@ pub(in crate::cli) enum UsesFormat {
 
 impl UsesArgs {
     pub(crate) fn filter(&self) -> UsageFilter {
-        match (self.used || self.shoots.is_set(), self.unused) {
+        let selects_images = !self.flavor.is_empty() || self.provider_image.is_some();
+        match (self.used || selects_images || self.shoots.is_set(), self.unused) {
             (true, _) => UsageFilter::Used,
             (false, true) => UsageFilter::Unused,
             (false, false) => UsageFilter::All,

@@ -2,22 +2,28 @@
 
 pub(crate) mod args;
 
+use std::collections::HashSet;
 use std::io;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::resolution::references::shoots_near;
+use crate::analysis::uses::image_filter::{PoolFilter, UndecidedPools};
+use crate::analysis::uses::pool_images::PoolImages;
 use crate::analysis::uses::{ProfileUses, UsageIndex};
-use crate::analysis::{Snapshot, Uncertainty};
+use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::host::{CliResult, Exit, Io, memory};
+use crate::gardener::matching::NamePattern;
+use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::output::views::uses::{self, UsesView};
 
 use args::{UsesArgs, UsesFormat};
+
+/// A warning names about this many pools.
+const NAMED_POOLS: usize = 5;
 
 pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
     let gates = args.release.into();
@@ -34,13 +40,30 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Uses, Preview::default());
-    args.shoots.run(command, &request, io, |loaded, snapshot, problems, io| {
-        show_uses(args, loaded, snapshot, problems, io)
-    })
+    let parse = |text| NamePattern::new(text).map(|pattern| (text, pattern));
+    let provider_image = args.provider_image.as_deref().map(parse).transpose();
+    let provider_image = provider_image.map_err(|error| CliError::usage(error.to_string()))?;
+    let filter = PoolFilter { values: &args.flavor, provider_image };
+    // One landscape may lack what another has, so only a name that all of them lack is an error.
+    let mut unknown_name = None;
+    let mut is_known = false;
+    let exit = args.shoots.run(command, &request, io, |loaded, snapshot, problems, io| {
+        let Some(message) = filter.find_unknown_name(snapshot) else {
+            is_known = true;
+            return show_uses(args, &filter, loaded, snapshot, problems, io);
+        };
+        if let Some(landscape) = loaded.landscape() {
+            io.complain(&format!("note: in landscape `{landscape}`, {message}"));
+        }
+        unknown_name = Some(message);
+        Ok(Exit::Success)
+    })?;
+    unknown_name.filter(|_| !is_known).map_or(Ok(exit), |message| Err(CliError::input(message)))
 }
 
 fn show_uses(
     args: &UsesArgs,
+    filter: &PoolFilter<'_>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
     problems: &mut ProblemReporter<'_>,
@@ -73,9 +96,24 @@ fn show_uses(
     }
     let has_results = uses.profiles.iter().any(|profile| profile.asked);
     if has_results {
+        let shoots = list_shoots(&uses);
+        let images = if filter.is_empty() {
+            PoolImages::new(snapshot, &shoots, loaded.settings.now)
+        } else {
+            let images = PoolImages::with_maintenance(snapshot, &shoots, loaded.settings.now);
+            warn_about_undecided(&filter.apply(&mut uses, &images), args.expand, io);
+            images
+        };
         print_uses(
             args,
-            UsesView { uses: &uses, sources, filter: args.filter(), expand: args.expand },
+            UsesView {
+                uses: &uses,
+                sources,
+                filter: args.filter(),
+                expand: args.expand,
+                images: Some(&images),
+                selects_pools: !filter.is_empty(),
+            },
             io,
         )?;
     } else if loaded.failures.is_empty() && !has_selection {
@@ -86,6 +124,33 @@ fn show_uses(
         });
     }
     Ok(if has_results && is_unambiguous { Exit::Success } else { Exit::Failure })
+}
+
+/// Lists the Shoots whose pools use an entry of a selected profile.
+fn list_shoots<'a>(uses: &UsageIndex<'a>) -> Vec<&'a DecodedObject<'a>> {
+    let entries =
+        uses.profiles.iter().filter(|profile| profile.asked).flat_map(|profile| &profile.entries);
+    let users = entries.flat_map(|entry| &entry.users);
+    let mut seen = HashSet::new();
+    users
+        .map(|user| user.item)
+        .filter(|item| item.is_shoot() && seen.insert(item.object_id()))
+        .collect()
+}
+
+fn warn_about_undecided(pools: &UndecidedPools, expand: bool, io: &mut Io<'_>) {
+    let reasons = [
+        (&pools.unknown, "their image is not known"),
+        (
+            &pools.maintained,
+            "maintenance has probably updated them; pass --live or --stored to be sure",
+        ),
+    ];
+    for (names, reason) in reasons.into_iter().filter(|(names, _)| !names.is_empty()) {
+        let limit = if expand { names.len() } else { NAMED_POOLS };
+        let names = messages::join_truncated(names, NAMED_POOLS, limit);
+        io.complain(&format!("warning: {names} may match too, because {reason}"));
+    }
 }
 
 /// Hides the profiles that no Shoot uses, and the entries that only other profiles refer to.

@@ -239,8 +239,11 @@ fn has_several_architectures(version: &IndexedImageVersion<'_, '_>) -> bool {
 pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
     let profile = view.profile;
     let vocabulary = view.vocabulary.architectures();
-    let machine_architectures =
-        profile.machine_types.list_distinct().into_iter().filter_map(|machine| *machine.architecture);
+    let machine_architectures = profile
+        .machine_types
+        .list_distinct()
+        .into_iter()
+        .filter_map(|machine| *machine.architecture);
     let versions = profile.machine_images.iter().flat_map(|image| image.versions.iter());
     let version_architectures =
         versions.flat_map(|version| version.architectures.iter()).map(|name| name.value);

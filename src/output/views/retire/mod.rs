@@ -1,5 +1,6 @@
 //! Renders the plan of `cpcap retire`.
 
+pub(crate) mod capability;
 mod effects;
 mod groups;
 mod notifications;

@@ -4,7 +4,7 @@ use crate::analysis::uses::{EntryUsage, EntryUser, ProfileUses, UsageKind};
 use crate::output::csv::{format_bool, write_record};
 use crate::output::views::uses::{UsesView, messages};
 
-const HEADING: &str = "file,kind,namespace,profile,what,image,name,presence,user_kind,user_namespace,user,worker_pool,relation,through_child,written,may_be_used,user_file";
+const HEADING: &str = "file,kind,namespace,profile,what,image,name,presence,user_kind,user_namespace,user,worker_pool,relation,through_child,written,may_be_used,user_file,flavor,provider_image";
 
 /// Renders usage as CSV.
 #[must_use]
@@ -15,10 +15,16 @@ pub(crate) fn csv(view: UsesView<'_>) -> String {
             let start = entry_fields(profile, entry, &view);
             let may_be_used = format_bool(entry.is_open());
             if entry.users.is_empty() {
-                write_record(&mut out, &[&start[..], &[""; 7], &[may_be_used, ""]].concat());
+                write_record(
+                    &mut out,
+                    &[&start[..], &[""; 7], &[may_be_used, "", "", ""]].concat(),
+                );
             }
             for user in &entry.users {
-                let last_fields = [may_be_used, user.item.source.name()];
+                let image = view.find_image(entry, user);
+                let flavor = image.map_or("", |image| &image.flavor);
+                let reference = image.map_or_else(String::new, |image| image.references.join(" "));
+                let last_fields = [may_be_used, user.item.source.name(), flavor, &reference];
                 write_record(&mut out, &[&start[..], &user_fields(user), &last_fields].concat());
             }
         }

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::pool_images::ChosenImage;
 use crate::analysis::uses::{
     DanglingReference, EntryKind, EntryPresence, EntryUsage, EntryUser, OverrideKind, ProfileShoot,
     ProfileUses, UsageKind,
@@ -126,6 +127,12 @@ struct JsonUser<'a> {
     /// The version prefix in the Shoot that resolves to this version.
     #[serde(skip_serializing_if = "Option::is_none")]
     written: Option<&'a str>,
+    /// The flavor of an image version that the pool gets. In the legacy format, its architecture.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    flavor: Option<&'a str>,
+    /// The provider image that it gets, such as an AMI. Several fields are joined with spaces.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provider_image: Option<String>,
 }
 
 /// An object whose profile is not in the input.
@@ -182,22 +189,26 @@ fn convert_profile<'v>(usage: &'v ProfileUses<'v>, view: &UsesView<'v>) -> Profi
         parent: usage.parent,
         namespaced_cloud_profiles: usage.children.iter().map(|item| convert_object(item)).collect(),
         shoots: usage.shoots.iter().map(shoot).collect(),
-        entries: view.entries(usage).map(convert_entry).collect(),
+        entries: view.entries(usage).map(|entry| convert_entry(entry, view)).collect(),
     }
 }
 
-fn convert_entry<'v>(entry: &'v EntryUsage<'v>) -> JsonEntry<'v> {
+fn convert_entry<'v>(entry: &'v EntryUsage<'v>, view: &UsesView<'v>) -> JsonEntry<'v> {
     JsonEntry {
         what: entry.key.what,
         image: non_empty(entry.key.image),
         name: entry.key.name,
         presence: entry.presence,
-        users: entry.users.iter().map(convert_user).collect(),
+        users: entry
+            .users
+            .iter()
+            .map(|user| convert_user(user, view.find_image(entry, user)))
+            .collect(),
         may_be_used: entry.is_open(),
     }
 }
 
-fn convert_user<'v>(user: &'v EntryUser<'v>) -> JsonUser<'v> {
+fn convert_user<'v>(user: &'v EntryUser<'v>, image: Option<&'v ChosenImage>) -> JsonUser<'v> {
     let (relation, through_child) = match user.how {
         UsageKind::Child(relation) => (Some(relation), None),
         UsageKind::Shoot { through_child, .. } => (None, Some(through_child)),
@@ -208,6 +219,10 @@ fn convert_user<'v>(user: &'v EntryUser<'v>) -> JsonUser<'v> {
         through_child,
         relation,
         written: user.written,
+        flavor: image.map(|image| image.flavor.as_str()),
+        provider_image: image
+            .map(|image| image.references.join(" "))
+            .filter(|name| !name.is_empty()),
     }
 }
 

@@ -27,6 +27,18 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
                 children,
                 shoots,
             ]);
+            for (flavor, users) in view.list_flavors(entry) {
+                let name = format!("{}, {flavor}", messages::entry_name(entry));
+                table.row([
+                    "flavor".to_owned(),
+                    name,
+                    String::new(),
+                    messages::list_shoots(&users, view),
+                ]);
+            }
+        }
+        if view.is_unmatched(profile) {
+            document.paragraph(0, messages::NO_MATCH);
         }
         if !table.rows.is_empty() {
             document.push(DocumentBlock::Table(table));

@@ -19,6 +19,8 @@ const NAMED: usize = 3;
 pub(super) const CAVEAT: &str =
     "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
 
+pub(super) const NO_MATCH: &str = "No worker pool in the input runs the selected image.";
+
 /// Returns the noun for a kind of entry.
 pub(super) fn kind_noun(kind: EntryKind) -> &'static str {
     match kind {

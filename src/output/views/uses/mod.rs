@@ -6,7 +6,9 @@ mod markdown;
 mod messages;
 mod text;
 
-use crate::analysis::uses::{EntryUsage, ProfileUses, UsageIndex};
+use crate::analysis::uses::pool_images::{ChosenImage, PoolImages};
+use crate::analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses, UsageIndex, UsageKind};
+use crate::base::grouping::group_by_key;
 use crate::base::source::Sources;
 use crate::output::Document;
 use crate::output::profile_order::{Kinship, order_parents_first};
@@ -29,6 +31,10 @@ pub(crate) struct UsesView<'v> {
     pub filter: UsageFilter,
     /// Print lists of names in full.
     pub expand: bool,
+    /// `None` if the images of the pools are not shown.
+    pub images: Option<&'v PoolImages<'v>>,
+    /// Whether the users are only the pools that run some flavor or provider image.
+    pub selects_pools: bool,
 }
 
 impl<'v> UsesView<'v> {
@@ -44,6 +50,32 @@ impl<'v> UsesView<'v> {
 
     pub(crate) fn markdown(self) -> Document {
         markdown::build_document(self)
+    }
+
+    /// Returns the image that a pool gets in the version `entry`.
+    fn find_image(&self, entry: &EntryUsage<'v>, user: &EntryUser<'v>) -> Option<&'v ChosenImage> {
+        match user.how {
+            UsageKind::Shoot { pool: Some(pool), .. }
+                if entry.key.what == EntryKind::ImageVersion =>
+            {
+                self.images?.find(user.item, pool)?.chosen.as_ref()
+            }
+            _ => None,
+        }
+    }
+
+    /// Groups the pools of an image version by flavor, unless that says nothing more than the version.
+    fn list_flavors(&self, entry: &EntryUsage<'v>) -> Vec<(&'v str, Vec<EntryUser<'v>>)> {
+        let users = entry.users.iter();
+        let flavors = group_by_key(
+            users.filter_map(|user| Some((self.find_image(entry, user)?.flavor.as_str(), *user))),
+        );
+        if flavors.len() > 1 || self.selects_pools { flavors } else { Vec::new() }
+    }
+
+    /// Whether a filter for images has selected no pool of a profile.
+    fn is_unmatched(&self, profile: &'v ProfileUses<'v>) -> bool {
+        self.selects_pools && self.entries(profile).next().is_none()
     }
 
     /// Returns the requested profiles, excluding context.

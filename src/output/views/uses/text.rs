@@ -17,6 +17,9 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
     for profile in view.ordered_profiles() {
         document.line([StyledText::new(messages::format_title(profile), TextStyle::BOLD)]);
         document.paragraph(2, messages::format_subtitle(profile, &view));
+        if view.is_unmatched(profile) {
+            document.paragraph(2, messages::NO_MATCH);
+        }
         write_used(profile, view, &mut document);
         write_unused(profile, view, &mut document);
         document.blank();
@@ -34,7 +37,7 @@ fn write_heading(title: &str, document: &mut Document) {
 }
 
 /// Writes the used entries by kind, with unlisted ones last.
-fn write_used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
+fn write_used<'v>(profile: &'v ProfileUses<'v>, view: UsesView<'v>, document: &mut Document) {
     let mut used: Vec<(&EntryUsage<'_>, StyledText)> = view
         .entries(profile)
         .filter(|entry| !entry.users.is_empty())
@@ -60,6 +63,10 @@ fn write_used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Docu
                 users.first = INDENT;
             }
             document.push(DocumentBlock::Paragraph(users));
+            for (flavor, users) in view.list_flavors(entry) {
+                let lead = vec![StyledText::from(format!("flavor {flavor}: "))];
+                document.hanging_paragraph(INDENT + 2, lead, messages::list_shoots(&users, view));
+            }
         }
     }
 }

@@ -1,0 +1,177 @@
+//! Finds the flavor and the provider image that Gardener chooses for each worker pool, in the pool's
+//! region and in its project's profile.
+
+use std::collections::HashMap;
+
+use super::maintenance_targets::{find_maintenance_targets, may_have_been_maintained};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::merged::visit_merged;
+use crate::analysis::messages::flavors::name_selection;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::shoot::Shoot;
+use crate::base::model::time::Time;
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::provider::lookup::Artifact;
+use crate::gardener::shoot::{self, ProfileAvailability};
+
+/// What a machine type gets in one version and region.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ChosenImage {
+    /// The flavor's name. In the legacy format, that is the architecture.
+    pub flavor: String,
+    /// The capability values that both the flavor and the machine type have.
+    pub values: Vec<(String, String)>,
+    /// The values of the fields that name the provider image. Empty if it is not known.
+    pub references: Vec<String>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct PoolChoice {
+    pub pool: String,
+    pub machine_type: String,
+    /// `None` if the profile has no image for the pool.
+    pub chosen: Option<ChosenImage>,
+    /// The image of the version to which maintenance has probably updated a manifest.
+    pub maintained: Option<ChosenImage>,
+}
+
+/// The images of the pools of some Shoots. A Shoot without a profile has none.
+#[derive(Debug, Default)]
+pub(crate) struct PoolImages<'a>(HashMap<ObjectId<'a>, Vec<PoolChoice>>);
+
+impl<'a> PoolImages<'a> {
+    pub(crate) fn new(
+        snapshot: &Snapshot<'a>,
+        shoots: &[&'a DecodedObject<'a>],
+        now: Time,
+    ) -> Self {
+        Self::with_targets(snapshot, shoots, &HashMap::new(), now)
+    }
+
+    /// Also finds the images that maintenance has probably installed by `now`.
+    pub(crate) fn with_maintenance(
+        snapshot: &Snapshot<'a>,
+        shoots: &[&'a DecodedObject<'a>],
+        now: Time,
+    ) -> Self {
+        let mut manifests = shoots.to_vec();
+        manifests.retain(|shoot| may_have_been_maintained(shoot, snapshot.sources));
+        let mut versions = HashMap::new();
+        for (shoot, targets) in
+            manifests.iter().zip(find_maintenance_targets(snapshot, &manifests, now))
+        {
+            for target in targets {
+                versions
+                    .extend(target.pool.map(|pool| ((shoot.object_id(), pool), target.version)));
+            }
+        }
+        Self::with_targets(snapshot, shoots, &versions, now)
+    }
+
+    fn with_targets(
+        snapshot: &Snapshot<'a>,
+        shoots: &[&'a DecodedObject<'a>],
+        targets: &MaintainedVersions<'a>,
+        now: Time,
+    ) -> Self {
+        let pools = visit_merged(
+            [snapshot],
+            shoots,
+            |shoot| [snapshot.locate_shoot_profile(shoot).ok().map(|profile| profile.item)],
+            |[profile], group| match profile {
+                Some(profile) => list_pool_images(profile, group, targets, now),
+                None => vec![Vec::new(); group.len()],
+            },
+        );
+        Self(shoots.iter().map(|shoot| shoot.object_id()).zip(pools).collect())
+    }
+
+    pub(crate) fn list(&self, shoot: &'a DecodedObject<'a>) -> &[PoolChoice] {
+        self.0.get(&shoot.object_id()).map_or(&[], Vec::as_slice)
+    }
+
+    pub(crate) fn find(&self, shoot: &'a DecodedObject<'a>, pool: &str) -> Option<&PoolChoice> {
+        self.list(shoot).iter().find(|known| known.pool == pool)
+    }
+}
+
+/// By Shoot and pool.
+type MaintainedVersions<'a> = HashMap<(ObjectId<'a>, String), String>;
+
+fn list_pool_images<'a>(
+    profile: &EffectiveProfile<'a>,
+    shoots: &[&&'a DecodedObject<'a>],
+    targets: &MaintainedVersions<'a>,
+    now: Time,
+) -> Vec<Vec<PoolChoice>> {
+    let matcher = Matcher::new(&profile.profile);
+    let offer = profile.admission_catalog(&matcher, now);
+    let catalog = profile.decoded_catalog();
+    let selector = ImageSelector { matcher: &matcher, catalog: catalog.as_ref() };
+    let mut all = Vec::new();
+    for item in shoots {
+        let written = Shoot::read(item.cursor());
+        let shoot = shoot::default_shoot(&written, ProfileAvailability::Offer(&offer)).shoot;
+        let pools = shoot.workers.iter().map(|worker| {
+            let choose = |version: Option<&str>| {
+                let machine = offer.machine_at(offer.machine(*worker.machine_type)?);
+                let version = &matcher.versions()[offer.version(*worker.image?.name, version?)?];
+                choose_image(selector, machine, version, PoolPlacement::for_worker(&shoot, worker))
+            };
+            let pool = (*worker.name).to_owned();
+            let target = targets.get(&(item.object_id(), pool.clone()));
+            PoolChoice {
+                pool,
+                machine_type: (*worker.machine_type).to_owned(),
+                chosen: choose(worker.image.and_then(|image| *image.version)),
+                maintained: choose(target.map(String::as_str)),
+            }
+        });
+        all.push(pools.collect());
+    }
+    all
+}
+
+/// Returns `None` for an incompatible pair, and if flavors tie.
+fn choose_image<'t>(
+    selector: ImageSelector<'_, 't>,
+    machine: &IndexedMachineType<'_, 't>,
+    version: &IndexedImageVersion<'_, 't>,
+    pool: PoolPlacement<'_, 't>,
+) -> Option<ChosenImage> {
+    let matcher = selector.matcher;
+    let layout = matcher.layout();
+    let image = selector.select(machine, version, pool);
+    let (flavor, tied) = image.flavor.parts();
+    if !image.is_compatible || !tied.is_empty() {
+        return None;
+    }
+    let row = flavor
+        .map_or_else(|| machine.row.clone(), |index| machine.row.common(&version.flavors[index]));
+    let mut values = Vec::new();
+    for capability in 0..layout.capabilities() {
+        let name = layout.name(capability);
+        values.extend(layout.values(&row, capability).into_iter().map(|value| (name, value)));
+    }
+    if matcher.vocabulary().is_empty() {
+        values.push((ARCHITECTURE, pool.architecture));
+    }
+    let artifact = image.artifact.and_then(Result::ok);
+    let references = artifact.iter().flat_map(Artifact::names);
+    Some(ChosenImage {
+        flavor: name_selection(matcher, version, &image.flavor)
+            .unwrap_or_else(|| pool.architecture.to_owned()),
+        values: values
+            .into_iter()
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+        references: references
+            .filter(|(_, name)| !name.is_empty())
+            .map(|(_, name)| name.to_owned())
+            .collect(),
+    })
+}

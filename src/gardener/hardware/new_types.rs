@@ -1,0 +1,67 @@
+//! The facts that a new machine type is written with. Unlike a verification, which can skip what it
+//! does not know, these are complete or absent: an omitted capability would claim every value.
+
+use super::{Hardware, Size};
+use crate::base::hardware_words::{ACCELERATION, HOST_TYPE, METAL};
+use crate::gardener::provider::azure::ACCELERATED;
+use crate::gardener::provider::machine_names::NamedGpus;
+
+impl Hardware<'_> {
+    /// Returns a size as a quantity, unless the catalog and the name leave it open.
+    pub(crate) fn determine_size(&self, size: Size) -> Option<String> {
+        let listed = match size.list(self.listed.as_ref()?) {
+            [only] => Some(*only),
+            [] => None,
+            // Records of several regions can differ in rounding.
+            values => {
+                let least = *values.iter().min()?;
+                let agree = values.iter().all(|value| size.agrees(size.to_nanos(least), *value));
+                Some(agree.then_some(least)?)
+            }
+        };
+        let value = match size {
+            Size::Cpu => self.name.constrained_cpus().map(|cpus| cpus * 1000).or(listed)?,
+            Size::Memory => listed?,
+            Size::Gpu => match (listed, self.name.gpus()) {
+                (Some(0) | None, Some(NamedGpus::AtLeastOne)) => return None,
+                (Some(0) | None, Some(NamedGpus::Exactly(count))) | (Some(count), _) => count,
+                (None, None) => {
+                    (self.name.has_scheme() && !self.name.has_other_accelerators()).then_some(0)?
+                }
+            },
+        };
+        Some(size.format(value))
+    }
+
+    pub(crate) fn determine_architecture(&self) -> Option<&'static str> {
+        self.architecture().or_else(|| self.name.default_architecture())
+    }
+
+    /// Returns those of the `defined` values of a capability that the type has, unless any is unknown.
+    pub(crate) fn determine_values<'d>(
+        &self,
+        capability: &str,
+        defined: &[&'d str],
+    ) -> Option<Vec<&'d str>> {
+        let mapping = self.mappings.iter().find(|mapping| mapping.capability == capability)?;
+        if !defined.iter().all(|value| mapping.values.iter().any(|(known, _)| known == value)) {
+            return None;
+        }
+        let supported = match self.capability(capability) {
+            Some(values) => values.supported,
+            // Each cloud's naming scheme marks its bare metal types.
+            None if mapping.feature == HOST_TYPE.name && self.name.has_scheme() => {
+                let virtual_hosts = mapping.values.iter().filter(|(_, meaning)| meaning != METAL);
+                virtual_hosts.map(|(value, _)| value.as_str()).collect()
+            }
+            None => return None,
+        };
+        Some(defined.iter().copied().filter(|value| supported.contains(value)).collect())
+    }
+
+    /// Whether the catalog gives the type Azure's accelerated networking.
+    pub(crate) fn determine_acceleration(&self) -> Option<bool> {
+        let values = self.listed_values(ACCELERATION.name)?;
+        Some(values.iter().any(|value| ACCELERATION.normalize(value) == Some(ACCELERATED)))
+    }
+}

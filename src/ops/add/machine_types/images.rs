@@ -1,0 +1,75 @@
+//! Asks the flavor map of the edited profile what each new machine type gets.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::NewMachineType;
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::indexed_profile::IndexedProfile;
+use crate::base::model::time::Time;
+use crate::gardener::flavor_map::{Answer, FlavorMap};
+use crate::gardener::matching::IndexedMachineType;
+
+/// What a machine type gets if a pool names only the image.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct OfferedImage {
+    /// The name of the image.
+    pub image: String,
+    /// Its default version, or else a preview.
+    pub version: String,
+    /// The name of the flavor. In the legacy format, that is the architecture.
+    pub flavor: String,
+    /// Why no node starts with it. Omitted if nodes start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub problem: Option<String>,
+}
+
+impl NewMachineType {
+    /// Whether it gets no image, or one with which no node starts.
+    pub(crate) fn fails(&self) -> bool {
+        self.images.is_empty() || self.images.iter().any(|image| image.problem.is_some())
+    }
+}
+
+pub(super) fn add_selected_images(
+    profile: &EffectiveProfile<'_>,
+    types: &mut [NewMachineType],
+    now: Time,
+) {
+    let indexed = IndexedProfile::new(profile);
+    let map = indexed.build_map(profile.regions());
+    for new in types {
+        if let Some(index) = indexed.matcher.find_machine(&new.name) {
+            let machine = &indexed.matcher.machines()[index];
+            let images = 0..profile.profile.machine_images.len();
+            new.images =
+                images.filter_map(|image| select_image(&map, machine, image, now)).collect();
+        }
+    }
+}
+
+fn select_image<'t>(
+    map: &FlavorMap<'_, 't>,
+    machine: &IndexedMachineType<'_, 't>,
+    image: usize,
+    now: Time,
+) -> Option<OfferedImage> {
+    let matcher = map.matcher;
+    let name = *matcher.profile().machine_images[image].name;
+    let is_usable = |version: &usize| {
+        matcher.current(*version, now).is_active() && map.is_admitted(machine, *version)
+    };
+    let default = map.find_default(machine, name, now).filter(is_usable);
+    let version = default.or_else(|| matcher.range_of(image).find(is_usable))?;
+    let entry = &matcher.versions()[version];
+    let flavor = map.find_flavor(machine, version).map(|flavor| matcher.flavor_name(entry, flavor));
+    let answer = map.answer(machine, version);
+    Some(OfferedImage {
+        image: name.to_owned(),
+        version: (*entry.version.version()).to_owned(),
+        flavor: flavor.or(machine.architecture).unwrap_or_default().to_owned(),
+        problem: (answer != Answer::Runs).then(|| describe_answer(&answer)),
+    })
+}

@@ -1,0 +1,120 @@
+//! Renders the result of `cpcap add machine-type`.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::messages::{group_by_key, join_truncated, pluralize, quoted_list};
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::node_setup::ACCELERATED_NETWORKING;
+use crate::ops::add::machine_types::{MachineTypeAddition, NewMachineType};
+use crate::output::views::add::SCHEMA_VERSION;
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+
+/// A sentence names about this many machine types.
+const NAMED_TYPES: usize = 6;
+
+/// The output of `cpcap add machine-type --format json`.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct NewMachineTypesReport<'a> {
+    /// The version of this format.
+    schema_version: u32,
+    /// The selected profiles.
+    profiles: &'a [MachineTypeAddition],
+}
+
+impl<'a> NewMachineTypesReport<'a> {
+    pub(crate) fn new(profiles: &'a [MachineTypeAddition]) -> Self {
+        Self { schema_version: SCHEMA_VERSION, profiles }
+    }
+}
+
+pub(crate) fn build_document(addition: &MachineTypeAddition) -> Document {
+    let mut out = Document::default();
+    let MachineTypeAddition { profile, added, .. } = addition;
+    let file = &profile.file;
+    let profile = profile.to_string().replace('`', "");
+    if added.is_empty() {
+        out.heading(format!("No machine type would be added to {profile} ({file})"));
+    } else {
+        out.heading(format!(
+            "{} would be added to {profile} ({file})",
+            pluralize(added.len(), "machine type")
+        ));
+        let mut table =
+            DocumentTable::new(["Name", "CPU", "GPU", "Memory", "Hardware"], ColumnWidths::Within);
+        for new in added {
+            table.row([
+                new.name.clone(),
+                new.cpu.clone(),
+                new.gpu.clone(),
+                new.memory.clone(),
+                describe_hardware(new),
+            ]);
+        }
+        out.push(DocumentBlock::Table(table));
+        out.blank();
+    }
+    for line in list_remarks(addition) {
+        out.wrapped(0, line);
+    }
+    out
+}
+
+/// Says what the new types get, and what is left to do.
+pub(crate) fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (images, names) in group_by_key(addition.added.iter().map(|new| (&new.images, &new.name))) {
+        let subject =
+            format!("{} {}", name_types(&names), if names.len() == 1 { "gets" } else { "get" });
+        if images.is_empty() {
+            lines.push(format!("✗ {subject} no image. Add a flavor for the hardware first."));
+        }
+        for image in images {
+            let selection = format!(
+                "{subject} the flavor {} of {} {}",
+                image.flavor, image.image, image.version
+            );
+            lines.push(match &image.problem {
+                Some(problem) => format!("✗ {selection}, but no node starts ({problem})."),
+                None => format!("{selection}."),
+            });
+        }
+    }
+    if !addition.existing.is_empty() {
+        lines.push(format!("Already listed, and left alone: {}.", name_types(&addition.existing)));
+    }
+    if !addition.omitted_fields.is_empty() {
+        let fields = quoted_list(addition.omitted_fields.iter().map(String::as_str));
+        lines.push(format!(
+            "Unlike their neighbors, the new types have no {fields}; --like copies such fields."
+        ));
+    }
+    if !addition.added.is_empty() {
+        lines.push("Availability in zones was not set. List a type in `unavailableMachineTypes` of each zone that lacks it.".to_owned());
+    }
+    lines
+}
+
+pub(crate) fn describe_edit(addition: &MachineTypeAddition) -> String {
+    let names: Vec<_> = addition.added.iter().map(|new| &new.name).collect();
+    let suffix = if names.len() == 1 { "" } else { "s" };
+    format!("added machine type{suffix} {} to {}", name_types(&names), addition.profile)
+}
+
+fn name_types(names: &[impl AsRef<str>]) -> String {
+    join_truncated(names.iter().map(AsRef::as_ref), NAMED_TYPES, NAMED_TYPES)
+}
+
+fn describe_hardware(new: &NewMachineType) -> String {
+    let others = new.capabilities.iter().filter(|(name, _)| *name != ARCHITECTURE);
+    let others = others.map(|(name, values)| format!("{name}={}", values.join("+")));
+    let acceleration =
+        (new.accelerated_networking == Some(true)).then(|| ACCELERATED_NETWORKING.to_owned());
+    [new.architecture.clone()]
+        .into_iter()
+        .chain(others)
+        .chain(acceleration)
+        .collect::<Vec<_>>()
+        .join(", ")
+}

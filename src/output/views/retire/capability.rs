@@ -1,0 +1,173 @@
+//! Renders the plan of `cpcap retire capability`.
+
+use std::mem::discriminant;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{SCHEMA_VERSION, write_step};
+use crate::analysis::messages::{join_truncated, join_with_and, pluralize};
+use crate::base::shell::quote_argument;
+use crate::ops::retire::capability::{CapabilityNeed, CapabilityPlan, RetiredCapability};
+use crate::output::{Document, ListMarker};
+
+/// A sentence names about this many entries.
+const NAMED: usize = 5;
+/// With more needs of one kind than this, the others are only counted.
+const MAX_STEPS: usize = 8;
+
+/// The output of `cpcap retire capability --format json`.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct CapabilityReport<'a> {
+    /// The version of this format.
+    schema_version: u32,
+    #[serde(flatten)]
+    retired: RetiredCapability<'a>,
+    /// The plan for each selected profile.
+    profiles: &'a [CapabilityPlan],
+}
+
+impl<'a> CapabilityReport<'a> {
+    pub(crate) fn new(retired: RetiredCapability<'a>, profiles: &'a [CapabilityPlan]) -> Self {
+        Self { schema_version: SCHEMA_VERSION, retired, profiles }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct CapabilityView<'v> {
+    pub retired: RetiredCapability<'v>,
+    pub plan: &'v CapabilityPlan,
+    /// Whether to print lists in full.
+    pub expand: bool,
+}
+
+impl CapabilityView<'_> {
+    pub(crate) fn document(self) -> Document {
+        let mut out = Document::default();
+        let is_needed = !self.plan.needs.is_empty();
+        let state = if is_needed { "is still needed" } else { "can be removed now" };
+        let title = format!(
+            "The {} in {} {state} ({})",
+            self.retired.title(),
+            self.plan.profile,
+            self.plan.profile.file
+        );
+        out.heading(title.replace('`', ""));
+        let mut steps = self.list_needs();
+        let removal = self.describe_removal();
+        steps.push(if is_needed {
+            format!("Then repeat this command with `--write`, to {removal}.")
+        } else {
+            format!("Now: {removal}. `--write` makes this edit.")
+        });
+        for (index, step) in steps.iter().enumerate() {
+            out.blank();
+            out.item(ListMarker::Number(index + 1), |out| write_step(index, step, out));
+        }
+        out
+    }
+
+    /// Describes each need, with what resolves it.
+    pub(crate) fn list_needs(self) -> Vec<String> {
+        let mut steps = Vec::new();
+        for needs in self.plan.needs.chunk_by(|a, b| discriminant(a) == discriminant(b)) {
+            let shown = if self.expand { needs.len() } else { needs.len().min(MAX_STEPS) };
+            steps.extend(needs[..shown].iter().map(|need| self.describe_need(need)));
+            if shown < needs.len() {
+                let is_type = matches!(needs[0], CapabilityNeed::MachineType { .. });
+                let hint = if is_type { " `retire machine-type` also takes a glob." } else { "" };
+                steps.push(format!(
+                    "{} more like this (`--expand` shows all).{hint}",
+                    needs.len() - shown
+                ));
+            }
+        }
+        steps
+    }
+
+    pub(crate) fn describe_edit(self) -> String {
+        format!("removed {} from {}", self.retired.title(), self.plan.profile)
+    }
+
+    fn describe_removal(self) -> String {
+        let removal = &self.plan.removal;
+        let counts = [(removal.machine_types, "machine type"), (removal.edited_flavors, "flavor")];
+        let counts = counts.into_iter().filter(|(count, _)| *count > 0);
+        let places: Vec<String> = counts.map(|(count, noun)| pluralize(count, noun)).collect();
+        let mut text = "remove it from the profile".to_owned();
+        if !places.is_empty() {
+            text += &format!(". That edits {}", join_with_and(&places));
+        }
+        if !removal.versions_with_removed_flavors.is_empty() {
+            let versions =
+                self.name(&Vec::from_iter(removal.versions_with_removed_flavors.iter().cloned()));
+            text += &format!(
+                ". The flavors of {versions} that have no other value go, with their provider images"
+            );
+        }
+        text
+    }
+
+    fn describe_need(self, need: &CapabilityNeed) -> String {
+        let RetiredCapability { capability, value } = self.retired;
+        let spelling =
+            value.map_or_else(|| capability.to_owned(), |value| format!("{capability}={value}"));
+        let word = value.unwrap_or(capability);
+        match need {
+            CapabilityNeed::MachineType { name, pools } => {
+                let users = if pools.is_empty() { String::new() } else { format!(", and is used by {}", self.name(pools)) };
+                format!(
+                    "Machine type {name} has only `{word}`{users}. Retire it: `cpcap retire machine-type {}`",
+                    quote_argument(name)
+                )
+            }
+            CapabilityNeed::Version { image, version } => format!(
+                "Every flavor of {image} {version} has only `{word}`. Retire that version: `cpcap retire image {} {}`",
+                quote_argument(image),
+                quote_argument(version)
+            ),
+            CapabilityNeed::Pools { pools, before, after } => {
+                let outcome = match after {
+                    Some(after) if value.is_some() => format!("the flavor {after}"),
+                    Some(_) => "another image".to_owned(),
+                    None => "no image".to_owned(),
+                };
+                let remedy = match (value, after) {
+                    (None, _) => "Retire the other values first".to_owned(),
+                    (Some(_), None) => "Give each pool another version or machine type".to_owned(),
+                    (Some(_), Some(_)) => format!(
+                        "Move `{word}` to the end of its `values` in a change of its own, which replaces the nodes"
+                    ),
+                };
+                format!("{} would get {outcome} instead of the flavor {before}. {remedy}.", self.name(pools))
+            }
+            CapabilityNeed::Answers { machine_types, version, before, after } => {
+                let before = before.as_ref().map_or_else(|| "incompatible".to_owned(), |flavor| format!("flavor {flavor}"));
+                let remedy = if value.is_some() {
+                    "Add a flavor for the hardware, or retire the machine types".to_owned()
+                } else {
+                    format!("Retire the values that it tells apart: `cpcap retire capability {}=VALUE`", quote_argument(capability))
+                };
+                format!("The answer for {} with {version} would change ({before} → {after}). {remedy}", self.name(machine_types))
+            }
+            CapabilityNeed::UnknownPools => {
+                "Some machine types would get another image, and the input does not show every pool that runs them. \
+                 Pass all Shoots with `--live` or `--stored`."
+                    .to_owned()
+            }
+            CapabilityNeed::Project { name, is_stored: true, .. } => {
+                format!("NamespacedCloudProfile {name} names `{word}`, and has no manifest. Remove it there in the cluster.")
+            }
+            CapabilityNeed::Project { name, .. } => format!(
+                "NamespacedCloudProfile {name} names `{word}`. Remove it there: `cpcap retire capability {} --profile-name {}`",
+                quote_argument(&spelling),
+                quote_argument(name)
+            ),
+        }
+    }
+
+    fn name(self, names: &[String]) -> String {
+        join_truncated(names, NAMED, if self.expand { names.len() } else { NAMED })
+    }
+}
