@@ -214,7 +214,9 @@ def print_row(name: str, binary: Path, other: Path | None, repositories: list[Pa
     cells = [name, f"{usual.cpu_seconds:.2f}", f"{usual.peak_mib:.0f}", f"{growth:.1f}×"]
     for old in before:
         # An older build may lack the command.
-        cells += ["", ""] if old.exit_code == 2 else [f"{old.cpu_seconds / usual.cpu_seconds:.1f}×", f"{old.peak_mib:.0f}"]
+        cells += (
+            ["", ""] if old.exit_code == 2 else [f"{old.cpu_seconds / usual.cpu_seconds:.1f}×", f"{old.peak_mib:.0f}"]
+        )
     print(f"| {' | '.join(cells)} |", flush=True)
     return name.startswith(QUADRATIC_OUTPUT) or growth <= GROWTH_LIMIT and large.peak_mib <= MEMORY_LIMIT_MIB
 
@@ -239,11 +241,15 @@ def main() -> int:
     print(f"| {' | '.join(columns)} |\n|{' --- |' * len(columns)}")
     with tempfile.TemporaryDirectory() as work:
         repositories = [Path(work, str(scale), "repository") for scale in SCALES]
-        jobs = [(path, Size().scale(scale), options.own_entries) for path, scale in zip(repositories, SCALES, strict=True)]
+        jobs = [
+            (path, Size().scale(scale), options.own_entries) for path, scale in zip(repositories, SCALES, strict=True)
+        ]
         # The peak memory of a command starts at that of this process, which therefore stays small.
         with multiprocessing.Pool(1) as pool:
             pool.starmap(write_landscape, jobs)
-        results = [print_row(name, options.binary.resolve(), other, repositories, options.runs) for name in options.commands]
+        results = [
+            print_row(name, options.binary.resolve(), other, repositories, options.runs) for name in options.commands
+        ]
     return int(not all(results))
 
 
