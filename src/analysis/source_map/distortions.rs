@@ -95,7 +95,7 @@ impl SourceMap<'_> {
 }
 
 /// Returns the outermost list item around `place`.
-fn find_operation(tree: &Tree<'_>, place: Place) -> Option<NodeId> {
+pub(super) fn find_operation(tree: &Tree<'_>, place: Place) -> Option<NodeId> {
     match tree.way_to(place.span.start).into_iter().next()? {
         TreeStep::Item(_, operation) => Some(operation),
         TreeStep::Key(_) => None,

@@ -25,6 +25,7 @@ mod relocation;
 mod rendered_value;
 mod respelled;
 mod source_fixes;
+mod spelled_keys;
 mod value_edits;
 mod wrapper;
 

@@ -94,7 +94,8 @@ impl SourceMap<'_> {
     }
 
     fn find_origin(&self, finding: &Finding) -> Option<FindingOrigin> {
-        if let Some(place) = self.find_rejected_removal(finding) {
+        let spelled = || is_about_key(finding).then(|| self.find_template_key(finding.place))?;
+        if let Some(place) = self.find_rejected_removal(finding).or_else(spelled) {
             return Some(FindingOrigin { place, is_guess: false });
         }
         self.find_place_origin(finding.place, self.name_key(finding), is_from_rule(finding))
@@ -166,6 +167,7 @@ impl SourceMap<'_> {
             only.filter(|only| !self.is_refuted(place, *only))
         };
         self.find_probed_origin(place, name)
+            .or_else(|| self.find_setting_operation(place))
             .or_else(|| self.find_respelled_origin(place))
             .or_else(find_only)
             .or_else(|| self.find_literal(outer))
@@ -185,6 +187,11 @@ impl SourceMap<'_> {
         self.sources.change_of(place.file).is_some()
             && (lines.touches(place.span) || lines.follows_deletion(place.span))
     }
+}
+
+/// Whether the mistake is the name of a field, and not what the field holds.
+fn is_about_key(finding: &Finding) -> bool {
+    finding.rule == "schema/unknown-field"
 }
 
 /// Only the findings of rules have an anchor. Other findings describe a change, and are located without an extra render.
