@@ -3,6 +3,7 @@
 //! An edit of rendered output is transferred to its source files. Every landscape that uses them is
 //! then rendered again, and must differ by exactly the edits that were planned for it.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
@@ -379,6 +380,13 @@ impl FileEdits {
         }
         let mut after = renderer.render(name, &self.texts)?;
         after.restore_keys(&before);
+        let users = LazyCell::new(|| renderer.preview.find_rendered_users(renderer.io));
+        let changes_only_inputs = |old: &str, new: &str| {
+            users.as_ref().is_ok_and(|users| {
+                users.differs_only_in_inputs(old, new)
+                    && users.find_changed_destination(&before, &after).is_none()
+            })
+        };
         let expect = |key: &str, old: &str, new: &str| {
             let is_wrapped =
                 |edited: &&str| edited.strip_prefix(key).is_some_and(|rest| rest.starts_with('#'));
@@ -391,6 +399,7 @@ impl FileEdits {
                 {
                     Expectation::Exempt
                 }
+                None if old != new && changes_only_inputs(old, new) => Expectation::Exempt,
                 None => Expectation::Unchanged,
             }
         };

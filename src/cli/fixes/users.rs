@@ -148,13 +148,7 @@ impl<'a, 'io> FixUsers<'a, 'io> {
                 landscape: if name == self.selected { None } else { name.map(str::to_owned) },
             });
         }
-        for (destination, texts) in &before.other_destinations {
-            if !self.users.has_destination(destination)
-                && after.other_destinations.get(destination) != Some(texts)
-            {
-                return Err(SideEffect::Destination(destination.clone()));
-            }
-        }
-        Ok(())
+        let destination = self.users.find_changed_destination(before, after);
+        destination.map_or(Ok(()), |name| Err(SideEffect::Destination(name.to_owned())))
     }
 }

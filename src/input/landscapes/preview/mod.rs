@@ -36,7 +36,7 @@ pub(crate) struct RenderedLandscape {
     /// The clusters that belong to it.
     destinations: Vec<String>,
     /// The Gardener objects that its deployers send to other clusters, by destination.
-    pub other_destinations: BTreeMap<String, BTreeSet<String>>,
+    other_destinations: BTreeMap<String, BTreeSet<String>>,
     /// The real paths of the files that were read or rendered.
     inputs: BTreeSet<String>,
     /// The paths that were read as plain manifests.
@@ -118,7 +118,23 @@ pub(crate) struct FileUsers {
 impl FileUsers {
     /// Whether two revisions of a manifest differ only in what a deployer renders other manifests with.
     pub(crate) fn differs_only_in_inputs(&self, old: &str, new: &str) -> bool {
-        self.filter.read(old) == self.filter.read(new)
+        match (old, new) {
+            ("", only) | (only, "") if self.filter.is_generated_input(only) => true,
+            _ => self.filter.read(old) == self.filter.read(new),
+        }
+    }
+
+    /// Returns a cluster outside of the landscapes that gets other objects after an edit.
+    pub(crate) fn find_changed_destination<'l>(
+        &self,
+        before: &'l RenderedLandscape,
+        after: &RenderedLandscape,
+    ) -> Option<&'l str> {
+        let changed = before.other_destinations.iter().find(|(destination, texts)| {
+            !self.has_destination(destination)
+                && after.other_destinations.get(*destination) != Some(texts)
+        });
+        changed.map(|(destination, _)| destination.as_str())
     }
 
     /// Whether every file that can use the variables of a deployer has been rendered.
@@ -141,7 +157,7 @@ impl FileUsers {
     }
 
     /// Whether a cluster belongs to one of the landscapes.
-    pub(crate) fn has_destination(&self, name: &str) -> bool {
+    fn has_destination(&self, name: &str) -> bool {
         self.landscapes
             .iter()
             .flat_map(|(_, landscape)| &landscape.destinations)
@@ -212,6 +228,23 @@ impl<'a> LandscapePreview<'a> {
         loaded: &[&Source],
         io: &Io<'_>,
     ) -> CliResult<FileUsers> {
+        let inventory = self.scan(io);
+        // With deployers, the output of one job can define another.
+        if inventory.deployers.is_empty() {
+            let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
+            self.focus = Some(Arc::new(paths));
+        }
+        let mut users = self.render_users(&inventory, io)?;
+        self.add_unrendered_users(&mut users, &inventory, loaded, io);
+        Ok(users)
+    }
+
+    /// Like [`Self::find_users`] for any file, but without those that no landscape renders.
+    pub(crate) fn find_rendered_users(&self, io: &Io<'_>) -> CliResult<FileUsers> {
+        self.render_users(&self.scan(io), io)
+    }
+
+    fn scan(&self, io: &Io<'_>) -> SourceInventory {
         let args = self.reader.options();
         let options = RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io);
         let queries = RenderQueries { options: &options, answers: &self.answers };
@@ -219,16 +252,14 @@ impl<'a> LandscapePreview<'a> {
         // An excluded overlay is not checked, but it still changes with its base.
         let scanner =
             Scanner { origin: &self.tree.origin, renderer, is_excluded: &|_| false, listed: &[] };
-        let inventory = scanner.scan(&self.tree, "");
-        // With deployers, the output of one job can define another.
-        if inventory.deployers.is_empty() {
-            let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
-            self.focus = Some(Arc::new(paths));
-        }
+        scanner.scan(&self.tree, "")
+    }
+
+    fn render_users(&self, inventory: &SourceInventory, io: &Io<'_>) -> CliResult<FileUsers> {
         let mut users = FileUsers {
             landscapes: Vec::new(),
             unrendered: HashMap::new(),
-            filter: ObjectFilter::new(&inventory),
+            filter: ObjectFilter::new(inventory),
         };
         let names = if self.reader.renders() { self.names(io)? } else { Vec::new() };
         for name in names {
@@ -241,14 +272,13 @@ impl<'a> LandscapePreview<'a> {
             }
         }
         for deployer in &inventory.deployers {
-            if !users.has_rendered(deployer, &inventory, &self.tree) {
+            if !users.has_rendered(deployer, inventory, &self.tree) {
                 users.filter.keep_inputs(deployer);
             }
         }
         for deployer in &inventory.other_deployers {
             users.filter.keep_inputs(deployer);
         }
-        self.add_unrendered_users(&mut users, &inventory, loaded, io);
         Ok(users)
     }
 

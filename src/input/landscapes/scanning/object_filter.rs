@@ -55,6 +55,14 @@ impl ObjectFilter {
         objects
     }
 
+    /// Whether a manifest is a generated ConfigMap or Secret of a deployer, whose name changes with its data.
+    pub(crate) fn is_generated_input(&self, text: &str) -> bool {
+        let [object] = &parse_objects(text)[..] else { return false };
+        let kind = string_at(object, "/kind").to_owned();
+        let stem = string_at(object, "/metadata/name").rsplit_once('-');
+        stem.is_some_and(|(stem, _)| self.value_objects.contains(&(kind, stem.to_owned())))
+    }
+
     /// Returns a value that is equal for manifests with the same objects.
     pub(crate) fn summarize<'t>(&self, texts: impl IntoIterator<Item = &'t str>) -> Vec<String> {
         let objects = texts.into_iter().flat_map(|text| self.read(text));
