@@ -10,6 +10,7 @@ pub(crate) mod merged;
 pub(crate) mod messages;
 pub(crate) mod namesakes;
 pub(crate) mod neighbors;
+pub(crate) mod pool_images;
 pub(crate) mod probes;
 pub(crate) mod profile_errors;
 pub(crate) mod projects;

@@ -2,12 +2,10 @@
 
 mod collect;
 pub(crate) mod dependents;
-pub(crate) mod image_filter;
 pub(crate) mod in_use;
 mod keys;
 pub(crate) mod maintenance_targets;
 pub(crate) mod orphaned_shoots;
-pub(crate) mod pool_images;
 mod queries;
 pub(crate) mod required_fields;
 pub(crate) mod unchecked;

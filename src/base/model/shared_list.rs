@@ -352,7 +352,8 @@ mod tests {
             let entry = |random: &mut fastrand::Rng| (random.u8(..12).to_string(), random.u8(..3));
             let before: Vec<Entry> = (0..random.usize(..6)).map(|_| entry(&mut random)).collect();
             let original = SharedList::from(before.clone());
-            let (mut list, mut model) = (original.clone(), before.clone());
+            let mut list = original.clone();
+            let mut model = before.clone();
             for _ in 0..8 {
                 let new = entry(&mut random);
                 match random.u8(..5) {

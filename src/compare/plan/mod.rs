@@ -23,7 +23,7 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::gardener::flavor_map::comparison::EditTrust;
-pub(crate) use pairs::overrides::VersionExtension;
+pub(crate) use results::overrides::VersionExtension;
 
 pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 pub(crate) use dry_run::{

@@ -132,7 +132,8 @@ impl<'a> CombinedEdit<'_, 'a> {
             let mut editor = ObjectEditor::new(item)?;
             let mut removed: Vec<EntryKey<'_>> = Vec::new();
             for edit in edits {
-                let (entry, date) = (edit.request.entry, edit.request.notice);
+                let entry = edit.request.entry;
+                let date = edit.request.notice;
                 match edit.action {
                     NextEditKind::Nothing => {}
                     NextEditKind::Deprecate => {

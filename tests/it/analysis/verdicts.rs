@@ -481,7 +481,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     for (shoot, name) in shoots.iter().zip(["dev", "live"]) {
         let file = format!("old/{name}/shoots/web.yaml");
         assert_eq!(shoot["file"], file.as_str(), "{report:#}");
-        assert!(csv.contains(&format!(",false,{file}\n")), "{csv}");
+        assert!(csv.contains(&format!(",false,{file},")), "{csv}");
     }
     for output in output {
         assert!(

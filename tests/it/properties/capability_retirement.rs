@@ -31,7 +31,8 @@ fn generate_profile(rng: &mut Rng) -> Value {
             json!({"name": format!("m{number}"), "cpu": "2", "gpu": "0", "memory": "8Gi", "capabilities": capabilities})
         })
         .collect();
-    let (mut versions, mut references) = (Vec::new(), Vec::new());
+    let mut versions = Vec::new();
+    let mut references = Vec::new();
     for version in ["2.0.0", "1.0.0"] {
         let mut flavors: Vec<Value> = (0..3).map(|_| generate_capabilities(rng)).collect();
         flavors.sort_by_key(Value::to_string);
@@ -128,7 +129,8 @@ fn assert_nothing_is_lost_or_claimed(old: &Value, new: &Value) {
 #[ignore = "slow sweep"]
 fn retiring_a_value_takes_no_image_away_and_claims_no_value() {
     let mut rng = Rng::with_seed(7);
-    let (mut written, mut refused) = (0, 0);
+    let mut written = 0;
+    let mut refused = 0;
     for _ in 0..120 {
         let old = generate_profile(&mut rng);
         let text =

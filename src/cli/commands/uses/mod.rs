@@ -6,10 +6,10 @@ use std::collections::HashSet;
 use std::io;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::pool_images::PoolImages;
+use crate::analysis::pool_images::filter::{PoolFilter, UndecidedPools};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::uses::image_filter::{PoolFilter, UndecidedPools};
-use crate::analysis::uses::pool_images::PoolImages;
 use crate::analysis::uses::{ProfileUses, UsageIndex};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Preview;

@@ -12,32 +12,11 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
+use crate::compare::plan::results::overrides::{OverrideEffects, VersionExtension};
 use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::merge::{DroppedVersions, PreviousState};
 use crate::gardener::shoot::ImageVersion;
-
-/// What becomes of the versions in an added or edited NamespacedCloudProfile.
-#[derive(Debug, Default)]
-pub(crate) struct OverrideEffects<'a> {
-    pub dropped: DroppedVersions,
-    pub extensions: Vec<VersionExtension<'a>>,
-}
-
-/// A version that expires later for a project than before the change.
-#[derive(Debug)]
-pub(crate) struct VersionExtension<'a> {
-    /// The image is empty for Kubernetes.
-    pub version: ImageVersion<'a>,
-    pub span: Span,
-    pub path: FieldPath,
-    pub previous: Time,
-    pub date: Time,
-    /// The Shoots that run the version and use the profile.
-    pub reached: BTreeSet<String>,
-    /// The project's Shoots that run the version, but have an earlier date from another profile.
-    pub missed: BTreeSet<(Time, String)>,
-}
 
 /// Finds the new inactive versions of each added or edited NamespacedCloudProfile.
 pub(crate) fn find_dropped_overrides<'a>(
@@ -97,7 +76,8 @@ fn list_extensions<'a>(
             && let Some(date) = find_expiration(new, version)
             && date > previous.max(revisions.settings.now)
         {
-            let (reached, missed) = (BTreeSet::new(), BTreeSet::new());
+            let reached = BTreeSet::new();
+            let missed = BTreeSet::new();
             extensions.push(VersionExtension {
                 version,
                 span,

@@ -1,5 +1,6 @@
 //! The result of comparing one object.
 
+use super::overrides::OverrideEffects;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::object::ObjectKind;
@@ -9,7 +10,6 @@ use crate::compare::impact::{
     FlavorEdit, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileLoss,
     ProfileOutline, ReleaseImpact, ShootRisk, ShootUpdate,
 };
-use crate::compare::plan::pairs::overrides::OverrideEffects;
 use crate::compare::plan::results::edited_value::FieldEdit;
 use crate::compare::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
 use crate::compare::plan::{OpenQuestion, ProjectEffects, ShootHazards};

@@ -7,6 +7,7 @@ pub(super) mod edited_value;
 pub(super) mod harms;
 pub(crate) mod merged_profiles;
 pub(super) mod nodes;
+pub(super) mod overrides;
 pub(super) mod parsed_revisions;
 pub(super) mod question;
 pub(super) mod rendering;

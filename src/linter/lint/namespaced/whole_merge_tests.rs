@@ -146,7 +146,8 @@ fn a_project_has_the_answers_sizes_and_findings_of_the_whole_merge() {
         let mut sources = Sources::default();
         let file = sources.add(Source::new("profiles.yaml", text.clone()));
         let files = parse_files(&sources, &[InputFile { file, fault: None }]);
-        let (landscape, context) = (Landscape::new(&files), Landscape::default());
+        let landscape = Landscape::new(&files);
+        let context = Landscape::default();
         let [shared, whole] =
             [(); 2].map(|()| ParentIndex::new(&landscape, &context, &ProviderRules::Off));
         for item in &landscape.items[1..] {

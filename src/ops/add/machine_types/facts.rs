@@ -7,7 +7,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{Map, Value as Json};
 
-use super::OfferedImage;
 use crate::analysis::messages::{quoted_list, quoted_short_list};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::grouping::group_by_key;
@@ -50,6 +49,21 @@ pub(crate) struct NewMachineType {
     /// The other fields of the type that `--like` names.
     #[serde(skip)]
     pub(super) copied: Map<String, Json>,
+}
+
+/// What a machine type gets if a pool names only the image.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct OfferedImage {
+    /// The name of the image.
+    pub image: String,
+    /// Its default version, or else a preview.
+    pub version: String,
+    /// The name of the flavor. In the legacy format, that is the architecture.
+    pub flavor: String,
+    /// Why no node starts with it. Omitted if nodes start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub problem: Option<String>,
 }
 
 /// Why a machine type cannot be written.

@@ -1,30 +1,12 @@
 //! Asks the flavor map of the edited profile what each new machine type gets.
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use super::NewMachineType;
+use super::facts::{NewMachineType, OfferedImage};
 use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::model::time::Time;
 use crate::gardener::flavor_map::{Answer, FlavorMap};
 use crate::gardener::matching::IndexedMachineType;
-
-/// What a machine type gets if a pool names only the image.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct OfferedImage {
-    /// The name of the image.
-    pub image: String,
-    /// Its default version, or else a preview.
-    pub version: String,
-    /// The name of the flavor. In the legacy format, that is the architecture.
-    pub flavor: String,
-    /// Why no node starts with it. Omitted if nodes start.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub problem: Option<String>,
-}
 
 impl NewMachineType {
     /// Whether it gets no image, or one with which no node starts.

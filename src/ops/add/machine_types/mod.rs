@@ -10,7 +10,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 pub(crate) use facts::NewMachineType;
-pub(crate) use images::OfferedImage;
 
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, parse_files};
@@ -133,6 +132,11 @@ fn describe_unlisted(name: &str, indexes: &BTreeMap<usize, HardwareIndex<'_>>) -
     if listed.is_empty() && indexes.values().any(|index| !index.coincidences.is_empty()) {
         return "the catalog has other sizes for the profile's machine types, so it seems to describe \
                 another cloud; correct the sizes, or remove those rows"
+            .to_owned();
+    }
+    if listed.is_empty() && indexes.len() > 1 {
+        return "no machine catalog describes one of the profiles; pass a cloud's catalog with \
+                --machine-catalog, and select its profile with --profile"
             .to_owned();
     }
     if listed.is_empty() {

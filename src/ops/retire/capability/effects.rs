@@ -8,9 +8,9 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::analysis::messages::answers::summarize_answer;
+use crate::analysis::pool_images::{ChosenImage, PoolImages};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::analysis::uses::pool_images::{ChosenImage, PoolImages};
 use crate::base::grouping::group_by_key;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -26,7 +26,8 @@ pub(super) fn list_needs<'a>(
     now: Time,
 ) -> Vec<CapabilityNeed> {
     let item = before.objects()[position];
-    let (mut children, mut shoots) = (Vec::new(), Vec::new());
+    let mut children = Vec::new();
+    let mut shoots = Vec::new();
     for (index, &object) in before.objects().iter().enumerate() {
         let mut lineage = before.list_lineage(object).into_iter();
         if index != position && lineage.any(|profile| profile.is_same_object(item)) {

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::pool_images::ChosenImage;
+use crate::analysis::pool_images::ChosenImage;
 use crate::analysis::uses::{
     DanglingReference, EntryKind, EntryPresence, EntryUsage, EntryUser, OverrideKind, ProfileShoot,
     ProfileUses, UsageKind,

@@ -6,7 +6,7 @@ mod markdown;
 mod messages;
 mod text;
 
-use crate::analysis::uses::pool_images::{ChosenImage, PoolImages};
+use crate::analysis::pool_images::{ChosenImage, PoolImages};
 use crate::analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses, UsageIndex, UsageKind};
 use crate::base::grouping::group_by_key;
 use crate::base::source::Sources;

@@ -1,15 +1,19 @@
 //! Finds the flavor and the provider image that Gardener chooses for each worker pool, in the pool's
 //! region and in its project's profile.
 
+pub(crate) mod filter;
+
 use std::collections::HashMap;
 
-use super::maintenance_targets::{find_maintenance_targets, may_have_been_maintained};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::merged::visit_merged;
 use crate::analysis::messages::flavors::name_selection;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::uses::maintenance_targets::{
+    find_maintenance_targets, may_have_been_maintained,
+};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::gardener::capability::ARCHITECTURE;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::pool_images::{ChosenImage, PoolImages};
-use super::{UsageIndex, UsageKind};
+use super::{ChosenImage, PoolImages};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{quoted, suggest_alternatives};
+use crate::analysis::uses::{UsageIndex, UsageKind};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::gardener::matching::NamePattern;
 use crate::gardener::provider::lookup::references::list_global_references;
