@@ -191,7 +191,7 @@ impl SourceMap<'_> {
 
 /// Whether the mistake is the name of a field, and not what the field holds.
 fn is_about_key(finding: &Finding) -> bool {
-    finding.rule == "schema/unknown-field"
+    finding.value.as_deref() == Some(finding.field.last_name())
 }
 
 /// Only the findings of rules have an anchor. Other findings describe a change, and are located without an extra render.
