@@ -47,6 +47,6 @@ pub(crate) use restructure::{
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
 pub(crate) use transfer::{
     FileTexts, SourceEdit, Transfer, TransferObstacle, ValueOrigin, apply_source_edits,
-    changed_paths, first_difference, input_files, is_template, replaced_paths,
+    changed_paths, first_difference, input_files, is_template, renamed_paths, replaced_paths,
 };
 pub(crate) use unified_diff::unified_diff;

@@ -251,13 +251,18 @@ pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Optio
     });
     let mut questioner = Questioner::new(rendering, sources);
     let keyed = suspicions.into_iter().map(|suspicion| (suspicion.identity.clone(), suspicion));
-    let (_, mut group) =
-        group_by_key(keyed).into_iter().take(MAX_FAILURE_TRIALS).find(|(_, group)| {
-            questioner
-                .ask(list_corrections(group.iter()), Scope::GardenerObjects)
-                .outcome
-                .is_different()
-        })?;
+    let mut renders = |group: &[Suspicion]| {
+        questioner
+            .ask(list_corrections(group.iter()), Scope::GardenerObjects)
+            .outcome
+            .is_different()
+    };
+    let mut groups = group_by_key(keyed).into_iter().take(MAX_FAILURE_TRIALS);
+    let (_, mut group) = groups.find(|(_, group)| renders(group))?;
+    // An overridden value can have the same mistake.
+    while group.len() > 1 && renders(&group[1..]) {
+        group.remove(0);
+    }
     let Suspicion { place, kind, .. } = group.swap_remove(0);
     Some(InputMistake { place, kind, rendering: 0, correction: None })
 }

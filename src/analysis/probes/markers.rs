@@ -1,14 +1,14 @@
-//! Renders a source with a marker at the end of each string, to see where the strings go.
+//! Renders a source with a marker at the end of some keys or values, to see where those go.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
 use super::question::render_with_edits;
-use super::texts::{ParsedData, is_object};
+use super::texts::ParsedData;
 use super::vocabulary::list_actions;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
-use crate::base::source::rendering::{MarkedOutput, Rendering};
+use crate::base::source::rendering::{DataExtent, MarkedObject, MarkedOutput, Rendering};
 use crate::base::source::{FileId, Place, Sources, Span};
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
 
@@ -16,11 +16,38 @@ use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
 const IDENTIFYING_KEYS: [&str; 7] =
     ["apiVersion", "kind", "metadata", "op", "path", "from", "$patch"];
 
+/// Numbered suffixes for keys and values.
+pub(crate) struct Markers {
+    /// After a plus sign, a version still compares as before. No input can know the random part.
+    prefix: String,
+}
+
+impl Markers {
+    pub(crate) fn new() -> Self {
+        Self { prefix: format!("+cpcap{:x}n", RandomState::new().hash_one(()) >> 32) }
+    }
+
+    pub(crate) fn format(&self, number: usize) -> String {
+        format!("{}{number}x", self.prefix)
+    }
+
+    /// Returns a text without its markers, and the offset and the number of each.
+    pub(crate) fn remove(&self, text: &str) -> (String, Vec<(usize, usize)>) {
+        let mut parts = text.split(&self.prefix);
+        let mut plain = parts.next().unwrap_or_default().to_owned();
+        let mut found = Vec::new();
+        for (number, rest) in parts.filter_map(|part| part.split_once('x')) {
+            found.extend(number.parse().ok().map(|number| (plain.len(), number)));
+            plain.push_str(rest);
+        }
+        (plain, found)
+    }
+}
+
 /// The strings of the inputs.
 #[derive(Default)]
 struct Strings<'t> {
-    /// Each with the offset at which its marker goes.
-    markable: Vec<(&'t str, Place, u32)>,
+    markable: Vec<(&'t str, Place)>,
     /// The texts that something may look up or compare, so that a marker would change the result.
     compared: HashSet<&'t str>,
 }
@@ -45,15 +72,13 @@ impl<'t> Strings<'t> {
                 }
             }
             NodeKind::Scalar {
-                style: style @ (Style::Plain | Style::SingleQuoted | Style::DoubleQuoted),
+                style: Style::Plain | Style::SingleQuoted | Style::DoubleQuoted,
                 ..
             } => {
                 if let NodeValue::String(text) = tree.value(node)
                     && !text.is_empty()
                 {
-                    let span = tree.span(node);
-                    let end = if style == Style::Plain { span.end } else { span.end - 1 };
-                    self.markable.push((text, Place { file, span }, end));
+                    self.markable.push((text, Place { file, span: tree.span(node) }));
                 }
             }
             NodeKind::Scalar { .. } | NodeKind::Alias(_) => {}
@@ -61,8 +86,8 @@ impl<'t> Strings<'t> {
     }
 }
 
-/// Booleans, numbers and keys get no marker. They are found by the strings next to them.
-pub(crate) fn render_marked(rendering: &Rendering, sources: &Sources) -> Option<MarkedOutput> {
+/// Marks all strings. Booleans, numbers and keys are found by the strings next to them.
+pub(crate) fn render_marked_strings(rendering: &Rendering, sources: &Sources) -> MarkedOutput {
     let files = rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file))));
     let files: Vec<_> = files.collect();
     let mut strings = Strings::default();
@@ -76,31 +101,59 @@ pub(crate) fn render_marked(rendering: &Rendering, sources: &Sources) -> Option<
     for action in list_actions(rendering, sources) {
         strings.compared.extend(action.split('"').skip(1).step_by(2));
     }
-    // After a plus sign, a version still compares as before. No input can know the random part.
-    let prefix = format!("+cpcap{:x}n", RandomState::new().hash_one(()) >> 32);
-    let mut marked = MarkedOutput { prefix, places: Vec::new(), objects: HashMap::new() };
+    let marked = strings.markable.iter().filter(|(text, _)| !strings.compared.contains(text));
+    render_marked(rendering, sources, marked.map(|(_, place)| *place).collect())
+}
+
+/// Marks those `guesses` that a probe may edit.
+pub(crate) fn render_marked_guesses(
+    rendering: &Rendering,
+    sources: &Sources,
+    guesses: &[Place],
+) -> MarkedOutput {
+    let mut places = BTreeSet::from_iter(guesses.iter().copied());
+    places.retain(|place| rendering.renderer.can_edit(place.file));
+    // The object of a deployer is checked again when it is followed, but an input of Kustomize is not.
+    let built = rendering.data.iter().filter(|data| data.extent != DataExtent::Parts);
+    for data in built.filter(|data| !rendering.is_helm && has_file(guesses, data.file)) {
+        let parsed = ParsedData::new(sources.get(data.file));
+        let texts = parsed.list_texts(data, false).into_iter().filter(|text| text.is_editable());
+        let spans: Vec<Span> = texts.map(|text| text.document.tree.span(text.root)).collect();
+        places.retain(|place| {
+            place.file != data.file || spans.iter().any(|span| span.to(place.span) == *span)
+        });
+    }
+    MarkedOutput { guesses: guesses.to_vec(), ..render_marked(rendering, sources, places) }
+}
+
+fn has_file(places: &[Place], file: FileId) -> bool {
+    places.iter().any(|place| place.file == file)
+}
+
+fn render_marked(
+    rendering: &Rendering,
+    sources: &Sources,
+    places: BTreeSet<Place>,
+) -> MarkedOutput {
+    let markers = Markers::new();
+    let numbered = Vec::from_iter(&places);
     let mut edits = Vec::new();
-    for (text, place, end) in strings.markable {
-        if !strings.compared.contains(text) {
-            let marker = format!("{}{}x", marked.prefix, marked.places.len());
-            edits.push((place.file, Edit::new(Span { start: end, end }, marker)));
-            marked.places.push(place);
-        }
+    for (number, place) in numbered.iter().enumerate() {
+        let is_quoted = sources.get(place.file).slice(place.span).starts_with(['"', '\'']);
+        let end = place.span.end - u32::from(is_quoted);
+        edits.push((place.file, Edit::new(Span { start: end, end }, markers.format(number))));
     }
-    if edits.is_empty() {
-        return None;
+    let output =
+        if edits.is_empty() { None } else { render_with_edits(rendering, sources, edits).ok() };
+    let mut objects = HashMap::new();
+    for marked in output.into_iter().flatten() {
+        let (text, found) = markers.remove(&marked);
+        let identity = yaml::read(&text).first().and_then(|object| identify_object(&object.tree));
+        let locate = |(offset, number): (usize, usize)| Some((offset, **numbered.get(number)?));
+        let markers = found.into_iter().filter_map(locate).collect();
+        objects.extend(identity.map(|identity| (identity, MarkedObject { text, markers })));
     }
-    for text in render_with_edits(rendering, sources, edits).ok()? {
-        let documents = yaml::read(&text);
-        let Some(object) = documents.first().filter(|document| is_object(&document.tree)) else {
-            continue;
-        };
-        let identity = identify_object(&object.tree)?;
-        drop(documents);
-        let identity = identity.map(|part| remove_markers(&part, &marked).0);
-        marked.objects.insert(identity, text);
-    }
-    Some(marked)
+    MarkedOutput { guesses: Vec::new(), places, objects }
 }
 
 /// Returns the kind, the namespace and the name.
@@ -109,16 +162,4 @@ pub(crate) fn identify_object(tree: &Tree<'_>) -> Option<[String; 3]> {
     let metadata = |key| string_field(tree, tree.get(root, "metadata")?.value, key);
     let parts = [string_field(tree, root, "kind"), metadata("namespace"), metadata("name")];
     Some(parts.map(|part| part.unwrap_or_default().to_owned()))
-}
-
-/// Returns a rendered text without its markers, and the strings that those stand for.
-pub(crate) fn remove_markers(text: &str, marked: &MarkedOutput) -> (String, Vec<Place>) {
-    let mut parts = text.split(&marked.prefix);
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    let mut places = Vec::new();
-    for (number, rest) in parts.filter_map(|part| part.split_once('x')) {
-        places.extend(number.parse().ok().and_then(|number: usize| marked.places.get(number)));
-        plain.push_str(rest);
-    }
-    (plain, places)
 }

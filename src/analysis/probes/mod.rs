@@ -28,10 +28,10 @@ mod vocabulary;
 pub(crate) mod volatility;
 
 use std::collections::{BTreeSet, HashSet};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::source::rendering::Probes;
+use crate::base::source::rendering::{MarkedRenders, Probes};
 use crate::base::source::{FileId, Sources};
 
 pub(crate) use confirmation::explain_failure;
@@ -47,7 +47,7 @@ pub(crate) fn probe_inputs(sources: &mut Sources) {
     }
     let mut probes = Probes { mistakes: confirmation::find_mistakes(sources), ..Probes::default() };
     for (position, rendering) in sources.renderings.iter().enumerate() {
-        probes.marked.push(OnceLock::new());
+        probes.marked.push(MarkedRenders::default());
         if let Some(entry) = rendering.inputs.first() {
             probes.by_entry.entry(*entry).or_default().push(position);
         }

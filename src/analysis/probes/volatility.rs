@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::outcome::parse_objects;
+use crate::base::model::path::extend_pointer;
 use crate::base::source::rendering::Volatility;
 
 /// The prefixes of the Helm functions whose result is random.
@@ -98,8 +99,7 @@ fn find_differences(first: &Value, second: &Value, pointer: &str, found: &mut Ve
         _ if first == second => {}
         (Value::Object(entries), Value::Object(others)) if entries.keys().eq(others.keys()) => {
             for (key, value) in entries {
-                let escaped = key.replace('~', "~0").replace('/', "~1");
-                find_differences(value, &second[key], &format!("{pointer}/{escaped}"), found);
+                find_differences(value, &second[key], &extend_pointer(pointer, key), found);
             }
         }
         (Value::Array(items), Value::Array(others)) if items.len() == others.len() => {

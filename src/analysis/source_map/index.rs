@@ -7,7 +7,7 @@ use super::changed_lines::ChangedLines;
 use super::rendered_value::{RenderedValue, Word, find_identity};
 use crate::analysis::embedded::string_field;
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
 
 /// With more candidates than this, only those near a matching name are rated.
 const MAX_CANDIDATES: usize = 128;
@@ -105,7 +105,10 @@ impl SourceIndex {
         &self,
         value: &RenderedValue<'_>,
     ) -> impl Iterator<Item = &SourceScalar> + use<'_> {
+        // A renderer prints `2023041` as `2.023041e+06`.
+        let number = value.text.parse::<f64>().map(|number| Word::new(&number.to_string()));
         let equal = self.by_text.get(&Word::new(value.text));
+        let equal = equal.or_else(|| self.by_text.get(&number.ok()?));
         self.select(equal.map_or(&[], Vec::as_slice), value)
     }
 
@@ -320,6 +323,13 @@ impl IndexBuilder<'_> {
         let text = Word::new(tree.key(node));
         let is_edited = self.lines.is_some_and(|lines| lines.touches(span));
         self.index.by_text.entry(text).or_default().push(number);
+        // A renderer prints `4.10` as `4.1`, and `off` as `false`.
+        if matches!(tree.value(node), NodeValue::Bool(_) | NodeValue::Int(_) | NodeValue::Float(_))
+            && let printed = Word::new(tree.to_json(node).to_string().trim_end_matches(".0"))
+            && printed != text
+        {
+            self.index.by_text.entry(printed).or_default().push(number);
+        }
         self.index.edited.extend(is_edited.then_some(number));
         self.index.scalars.push(SourceScalar {
             span,

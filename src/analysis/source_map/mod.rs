@@ -1,8 +1,8 @@
 //! Traces a location in a manifest to the source line that produces it, or that changed it.
 //!
 //! Helm and Kustomize do not record where a value came from, so `probed` asks them with markers.
-//! Where that gives no answer, `origins` guesses: it compares the text and
-//! surroundings with the scalars in the renderer's inputs. Between two revisions of a repository,
+//! Where that gives no answer, `origins` guesses by the text and the surroundings of the scalars in
+//! the renderer's inputs, and `trials` tests the guesses. Between two revisions of a repository,
 //! the diff is further evidence: `value_edits` finds what changed in the manifest, and an edited
 //! value comes from one of the `changed_lines`.
 
@@ -15,7 +15,7 @@ mod empty_data;
 mod files;
 mod guesses;
 mod index;
-mod literals;
+mod operations;
 mod origins;
 mod overlays;
 mod planned;
@@ -23,9 +23,9 @@ mod probed;
 mod quoting;
 mod relocation;
 mod rendered_value;
-mod respelled;
+mod replaced_lists;
 mod source_fixes;
-mod spelled_keys;
+mod trials;
 mod value_edits;
 mod wrapper;
 
@@ -90,7 +90,7 @@ impl<'s> SourceMap<'s> {
 
     /// Returns the line of the new revision at which something of the base is removed or replaced.
     pub(crate) fn locate_removal(&self, old: Place) -> Option<Place> {
-        let old = self.unwrap_inline(old).unwrap_or(old);
+        let old = self.find_outer(old);
         let change = self.sources.change_of(old.file)?;
         if !change.is_in_base() {
             return None;
@@ -122,8 +122,8 @@ impl<'s> SourceMap<'s> {
 
     /// Locates the removed entry that a finding about its list refers to.
     fn find_rejected_removal(&self, finding: &Finding) -> Option<Place> {
-        let [place, old] = [finding.place, finding.related.first()?.place]
-            .map(|place| self.unwrap_inline(place).unwrap_or(place));
+        let [place, old] =
+            [finding.place, finding.related.first()?.place].map(|place| self.find_outer(place));
         let is_removed = self.sources.change_of(old.file)?
             == FileChange::Before { new: place.file }
             && !self.is_edited(place)
@@ -132,16 +132,18 @@ impl<'s> SourceMap<'s> {
     }
 
     fn find_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Option<Place> {
-        let place = self.unwrap_inline(place).unwrap_or(place);
+        let place = self.find_outer(place);
         let old_file = match self.sources.change_of(place.file)? {
             FileChange::After { old } => old,
             FileChange::Before { .. } | FileChange::Removed => return self.locate_removal(place),
             FileChange::Added => return None,
         };
-        if self.is_edited(place) {
-            return Some(self.locate_new_value(place));
-        }
         let edits = self.files.edits(place.file)?;
+        if let Some(edit) = edits.iter().find(|edit| covers(edit.new, place)) {
+            let old = edit.old.map(|old| Place { file: old_file, span: old.focus });
+            let shifted = old.and_then(|old| self.find_shifted_operation(old, Some(place)));
+            return Some(shifted.unwrap_or_else(|| self.locate_new_value(place)));
+        }
         let enclosures =
             self.files.with_tree(place, |tree| Some(list_enclosures(tree, place.span.start)))?;
         let mut is_in_item = true;
@@ -171,6 +173,12 @@ impl<'s> SourceMap<'s> {
 
     fn locate_value_edit(&self, edit: &EditedValue, old: FileId, new: FileId) -> Option<Place> {
         let at = |file, extent: Extent| Place { file, span: extent.focus };
+        if let Some(before) = edit.old
+            && let Some(operation) =
+                self.find_shifted_operation(at(old, before), edit.new.map(|after| at(new, after)))
+        {
+            return Some(operation);
+        }
         match edit.new {
             Some(extent) => Some(self.locate_new_value(at(new, extent))),
             None => self.locate_removal(at(old, edit.old?)),
@@ -293,6 +301,10 @@ impl<'s> SourceMap<'s> {
             wrapper::locate_in_wrapper(tree, place.span, &documents, span)
         })?;
         Some(Place { file, span })
+    }
+
+    fn find_outer(&self, place: Place) -> Place {
+        self.unwrap_inline(place).unwrap_or(place)
     }
 
     fn narrow(&self, place: Place) -> Place {

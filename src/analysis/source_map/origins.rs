@@ -1,5 +1,9 @@
 //! Chooses the line in a renderer's inputs that a rendered value comes from.
 
+use super::quoting::QUOTES;
+use crate::base::sort::StableSort as _;
+use crate::base::source::rendering::{DataExtent, DataFile};
+use std::cmp::Reverse;
 use std::path::Path;
 
 use super::files::FileCache;
@@ -9,10 +13,13 @@ use super::rendered_value::{RenderedValue, Word};
 use crate::base::source::{FileChange, FileId, Place, Source, Span};
 
 /// Shorter values are too common to be recognized under a different key, or as part of another.
-pub(super) const MIN_DISTINCTIVE_LENGTH: usize = 5;
+const MIN_DISTINCTIVE_LENGTH: usize = 5;
 const SAME_TEXT_SCORE: i32 = 6;
 /// How many changed lines of a file that cannot be parsed are searched for a value.
 const MAX_SEARCHED_LINES: usize = 1000;
+
+/// How many guesses one render tests.
+const MAX_GUESSES: usize = 64;
 
 /// The inputs of one rendered object.
 pub(super) struct OriginSearch<'c, 's> {
@@ -79,6 +86,59 @@ impl<'c, 's> OriginSearch<'c, 's> {
         origins
             .retain(|origin| origin.is_edited || !(has_manifest && origin.fit.is_in_other_object));
         origins
+    }
+
+    /// Lists the scalars outside the templates that have the text of `value`, most likely first.
+    /// Of `data`, only the objects of deployers are not among the inputs.
+    pub(super) fn list_equal<'d>(
+        &self,
+        value: &RenderedValue<'_>,
+        data: impl Iterator<Item = &'d DataFile>,
+    ) -> Vec<Place> {
+        let mut files = self.inputs.clone();
+        files.extend(data.filter(|data| data.extent != DataExtent::Input).map(|data| data.file));
+        files.retain(|file| !self.is_template(*file) && !self.is_chart_metadata(*file));
+        let mut guesses = Vec::new();
+        for file in files {
+            guesses.extend(list_in_file(file, &self.files.index(file), value));
+        }
+        guesses.stable_sort_by_key(|guess| Reverse(guess.rank(false)));
+        let places = guesses.into_iter().map(|guess| guess.place);
+        let is_line =
+            |place: &Place| !self.files.sources.get(place.file).slice(place.span).contains('\n');
+        places.filter(is_line).take(MAX_GUESSES).collect()
+    }
+
+    /// Lists the places at which the templates spell out `value`. A file of helpers is no YAML
+    /// document, so this reads the text.
+    pub(super) fn list_literals(&self, value: &RenderedValue<'_>) -> Vec<Place> {
+        let is_boundary = |letter: char| letter.is_whitespace() || "\"',[]{}".contains(letter);
+        let mut places = Vec::new();
+        for &file in self.inputs.iter().filter(|file| self.is_template(**file)) {
+            let text = self.files.sources.get(file).text();
+            for (start, word) in text.match_indices(value.text).filter(|_| !value.text.is_empty()) {
+                let span = Span::new(start, start + word.len());
+                let before = &text[..start];
+                let after = text[span.range().end..].trim_start_matches(QUOTES);
+                let ends = if value.is_key {
+                    after.starts_with(':')
+                } else {
+                    after.chars().next().is_none_or(is_boundary)
+                };
+                if ends
+                    && before.chars().next_back().is_none_or(is_boundary)
+                    && before.rfind("{{") <= before.rfind("}}")
+                {
+                    places.push(Place { file, span });
+                }
+            }
+        }
+        places.truncate(MAX_GUESSES);
+        places
+    }
+
+    fn is_template(&self, file: FileId) -> bool {
+        self.template == Some(file) || self.files.sources.get(file).path().ends_with(".tpl")
     }
 
     /// Returns the only scalar of the inputs that has the text of `value`. A short text also needs its key.

@@ -5,10 +5,10 @@
 
 use std::collections::VecDeque;
 
-use super::{SourceMap, contains};
+use super::SourceMap;
 use crate::analysis::embedded::string_field;
-use crate::analysis::probes::markers::{identify_object, remove_markers, render_marked};
-use crate::base::source::rendering::MarkedOutput;
+use crate::analysis::probes::markers::{identify_object, render_marked_strings};
+use crate::base::source::rendering::{MarkedObject, MarkedOutput};
 use crate::base::source::{FileId, Place, Span};
 use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
 
@@ -42,9 +42,9 @@ struct SourceNode {
 }
 
 /// An object as it is rendered with and without markers.
-struct Probe<'p, 's> {
+pub(super) struct Probe<'p, 's> {
     map: &'p SourceMap<'s>,
-    marked: &'p MarkedOutput,
+    marked: &'p MarkedObject,
     plain_tree: &'p Tree<'s>,
     marked_tree: &'p Tree<'s>,
 }
@@ -52,45 +52,54 @@ struct Probe<'p, 's> {
 impl<'s> SourceMap<'s> {
     /// `name` is the key that a finding is about. At any other first key of a list item, it is about the item.
     pub(super) fn find_probed_origin(&self, place: Place, name: &str) -> Option<Place> {
-        self.read_marked(place, |marked, text| {
-            let documents = self.files.parse_derived(text);
-            let marked_tree = &documents.first()?.tree;
-            self.files.with_tree(place, |plain_tree| {
-                Probe { map: self, marked, plain_tree, marked_tree }.locate(place.span, name)
-            })
+        let probes = self.sources.probes.as_deref()?;
+        self.sources.list_renderings(place.file).find_map(|(position, rendering)| {
+            let strings = &probes.marked[position].strings;
+            let marked = strings.get_or_init(|| render_marked_strings(rendering, self.sources));
+            self.read_marked(place, marked, |probe| probe.locate(place.span, name))
         })
     }
 
-    /// Whether the render shows that the string at `candidate` does not reach the object at `place`.
-    pub(super) fn is_refuted(&self, place: Place, candidate: Place) -> bool {
-        let is_candidate =
-            |other: &Place| other.file == candidate.file && contains(other.span, candidate.span);
-        let is_absent = self.read_marked(place, |marked, text| {
-            let was_marked = marked.places.iter().any(is_candidate);
-            Some(was_marked && !remove_markers(text, marked).1.iter().any(is_candidate))
-        });
-        is_absent == Some(true)
-    }
-
-    /// Passes the text of the object at `place` to `read`, as it is rendered with markers.
-    fn read_marked<T>(
+    /// Passes the object at `place` to `read`, as it is rendered with and without markers.
+    pub(super) fn read_marked<T>(
         &self,
         place: Place,
-        read: impl Fn(&'s MarkedOutput, &'s str) -> Option<T>,
+        output: &'s MarkedOutput,
+        read: impl FnOnce(&Probe<'_, 's>) -> Option<T>,
     ) -> Option<T> {
-        let sources = self.sources;
-        let probes = sources.probes.as_deref()?;
-        let identity = self.files.with_tree(place, identify_object)?;
-        sources.list_renderings(place.file).find_map(|(position, rendering)| {
-            let marked = probes.marked[position]
-                .get_or_init(|| render_marked(rendering, sources))
-                .as_ref()?;
-            read(marked, marked.objects.get(&identity)?)
+        self.files.with_tree(place, |plain_tree| {
+            let marked = output.objects.get(&identify_object(plain_tree)?)?;
+            let documents = self.files.parse_derived(&marked.text);
+            read(&Probe { map: self, marked, plain_tree, marked_tree: &documents.first()?.tree })
         })
     }
 }
 
 impl Probe<'_, '_> {
+    /// Lists the marked inputs that reach the key or value at `span`. Returns `None` if the render
+    /// does not show that, because it has something else there.
+    pub(super) fn list_arrivals(&self, span: Span) -> Option<Vec<Place>> {
+        let tree = self.plain_tree;
+        let levels = list_levels(tree, span.start)?;
+        let twins = self.list_twins(&levels)?;
+        let last = levels.last()?;
+        let (node, twin) = match last.key().filter(|key| tree.span(*key) == span) {
+            Some(key) => (key, self.marked_tree.get(twins[twins.len() - 2], tree.key(key))?.key),
+            None => (last.node, *twins.last()?),
+        };
+        let arrivals = self.marked.list_origins(self.marked_tree.span(twin));
+        (!arrivals.is_empty() || self.marked_tree.key(twin) == tree.key(node)).then_some(arrivals)
+    }
+
+    /// The marked object counts only as far as it has the same structure.
+    fn list_twins(&self, levels: &[Level]) -> Option<Vec<NodeId>> {
+        let mut twins = vec![self.marked_tree.root()?];
+        for pair in levels.windows(2) {
+            twins.push(self.find_twin(pair[0].node, twins[twins.len() - 1], pair[1].step?)?);
+        }
+        Some(twins)
+    }
+
     fn locate(&self, span: Span, name: &str) -> Option<Place> {
         let tree = self.plain_tree;
         let mut levels = list_levels(tree, span.start)?;
@@ -103,11 +112,7 @@ impl Probe<'_, '_> {
             levels.pop();
             key = None;
         }
-        // The marked object counts only as far as it has the same structure.
-        let mut twins = vec![self.marked_tree.root()?];
-        for pair in levels.windows(2) {
-            twins.push(self.find_twin(pair[0].node, twins[twins.len() - 1], pair[1].step?)?);
-        }
+        let twins = self.list_twins(&levels)?;
         (0..levels.len()).rev().find_map(|depth| {
             let source = self.find_source(levels[depth].node, twins[depth])?;
             let file = source.place.file;
@@ -146,9 +151,9 @@ impl Probe<'_, '_> {
                     pending.push_back((child, child_twin, [&path[..], &[step]].concat()));
                 }
             }
-            let (text, places) = remove_markers(self.marked_tree.key(twin), self.marked);
-            if let [place] = places[..]
-                && text == tree.key(node)
+            if !tree.is_collection(node)
+                && let [place] = self.marked.list_origins(self.marked_tree.span(twin))[..]
+                && self.marked_tree.key(twin) == tree.key(node)
                 && let Some((span, source, votes)) = self.climb(place, &path)
             {
                 match ballots.iter_mut().find(|(known, ..)| *known == (place.file, span)) {

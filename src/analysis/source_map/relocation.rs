@@ -2,14 +2,13 @@
 
 use super::empty_data::explain_empty_data;
 use super::origins::start_of;
-use super::quoting::{explain_quotes, find_expression};
+use super::trials::Effort;
 use super::{Reach, SourceMap};
 use crate::base::finding::{Finding, Fix, Label};
-use crate::base::model::path::FieldPath;
 use crate::base::secrets::LocatedValue;
-use crate::base::source::{FileId, Place, Span};
+use crate::base::source::{FileId, Place};
 
-/// Ends the message of a finding whose position is a guess.
+/// Ends the message of a finding whose position no render could test.
 const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
 
 #[derive(Clone, Copy)]
@@ -40,21 +39,24 @@ impl SourceMap<'_> {
         let place = finding.place;
         let found = self.find_origin(finding);
         let origin = found.map(|origin| origin.place);
-        let is_probed = is_from_rule(finding);
+        let effort = Effort::for_finding(finding);
+        let replaced = self.find_replaced_entry(finding);
         for label in &mut finding.related {
             let name = self.sources.get(label.place.file).slice(label.place.span);
-            let origin = self.find_place_origin(label.place, name, is_probed);
+            let origin = self.find_place_origin(label.place, name, effort);
             label.place = origin.map_or(label.place, |origin| origin.place);
         }
+        finding.related.extend(replaced);
         if let Some(cause) = &mut finding.cause {
-            let origin = self.find_place_origin(cause.place, cause.field.last_name(), is_probed);
+            let origin = self.find_place_origin(cause.place, cause.field.last_name(), effort);
             cause.place = origin.map_or(cause.place, |origin| origin.place);
         }
         let template = || self.find_template(place);
         if let Some(origin) = found {
             self.respell_fix(finding, origin);
         }
-        if let Some(help) = explain_quotes(finding, origin, template, self.sources)
+        if let Some(help) = self
+            .explain_quotes(finding, origin, effort)
             .or_else(|| explain_empty_data(finding, origin, template, self.sources))
             .or_else(|| self.explain_replaced_list(finding, origin?))
         {
@@ -77,7 +79,7 @@ impl SourceMap<'_> {
         finding.place = origin.place;
         self.explain_missing_index(finding);
         self.explain_shallow_insertion(finding, place);
-        origin.is_guess && is_probed && self.sources.probes.is_some()
+        origin.is_guess && effort != Effort::Guess && self.sources.probes.is_some()
     }
 
     pub(super) fn find_template(&self, place: Place) -> Option<FileId> {
@@ -88,17 +90,21 @@ impl SourceMap<'_> {
     /// its origin if a change shows it at an edit instead, and the manifest that its object is built from.
     pub(crate) fn list_origins(&self, finding: &Finding) -> Vec<Place> {
         let mut origins = Vec::from_iter(self.find_origin(finding).map(|origin| origin.place));
-        origins.extend(self.find_known_origin(finding.place, self.name_key(finding)));
+        origins.extend(self.find_confirmed_origin(finding));
         origins.extend(self.find_base(finding));
         origins
     }
 
     fn find_origin(&self, finding: &Finding) -> Option<FindingOrigin> {
-        let spelled = || is_about_key(finding).then(|| self.find_template_key(finding.place))?;
-        if let Some(place) = self.find_rejected_removal(finding).or_else(spelled) {
-            return Some(FindingOrigin { place, is_guess: false });
+        let effort = Effort::for_finding(finding);
+        // The values may have a key of the same name, with the strings that are below this one.
+        let spelled =
+            || is_about_key(finding).then(|| self.find_template_key(finding.place, effort))?;
+        let certain = self.find_rejected_removal(finding).or_else(spelled);
+        match certain.or_else(|| self.find_field_removal(finding)) {
+            Some(place) => Some(FindingOrigin { place, is_guess: false }),
+            None => self.find_place_origin(finding.place, self.name_key(finding), effort),
         }
-        self.find_place_origin(finding.place, self.name_key(finding), is_from_rule(finding))
     }
 
     /// The key that a finding is about. That of an unknown capability is its value.
@@ -115,7 +121,7 @@ impl SourceMap<'_> {
         &self,
         place: Place,
         name: &str,
-        is_probed: bool,
+        effort: Effort,
     ) -> Option<FindingOrigin> {
         let source = self.sources.get(place.file);
         source.rendered_from()?;
@@ -123,22 +129,19 @@ impl SourceMap<'_> {
         let is_key =
             source.text().get(place.span.range().end..).is_some_and(|rest| rest.starts_with(':'));
         let edit = if is_key { self.find_edit(place, &[], Reach::Entry) } else { None };
-        let mut guess = edit.or_else(|| self.trace(place));
-        if is_probed
-            && guess.is_some_and(|guess| !self.is_in_diff(guess) && self.is_refuted(place, guess))
-        {
-            guess = self.find_expression(place).or(guess);
-        }
-        let known = if is_probed { self.find_known_origin(place, name) } else { None };
-        let mut origin = match known {
+        let guess = edit.or_else(|| self.trace(place));
+        let tested =
+            if effort == Effort::Guess { None } else { self.ask_origin(place, name, effort) };
+        let mut origin = match (tested, guess) {
+            (Some(tested), _) if !tested.is_guess && self.is_in_diff(tested.place) => tested,
             // In a change, the edited line says more than the entry in which it has its effect.
-            Some(known)
-                if self.is_in_diff(known) || !guess.is_some_and(|guess| self.is_in_diff(guess)) =>
-            {
-                FindingOrigin { place: self.narrow(known), is_guess: false }
-            }
-            _ => FindingOrigin { place: guess?, is_guess: !self.is_in_diff(guess?) },
+            (_, Some(place)) if self.is_in_diff(place) => FindingOrigin { place, is_guess: false },
+            (Some(tested), _) => tested,
+            _ if effort == Effort::Guess => FindingOrigin { place: guess?, is_guess: true },
+            _ if !self.needs_file => return None,
+            _ => FindingOrigin { place: start_of(self.find_entry_file(place)?), is_guess: true },
         };
+        origin.place = self.narrow(origin.place);
         // The input may have the value under a key that does not look secret.
         let is_secret = self
             .files
@@ -152,34 +155,27 @@ impl SourceMap<'_> {
     /// Returns the line of the values or patch that a finding in rendered text certainly comes from.
     pub(crate) fn find_certain_origin(&self, finding: &Finding) -> Option<Place> {
         self.sources.get(finding.place.file).rendered_from()?;
-        self.find_known_origin(finding.place, self.name_key(finding))
+        self.find_confirmed_origin(finding)
     }
 
-    /// Asks the renderer. Where no marker arrives, only one value of the inputs may be possible.
-    fn find_known_origin(&self, place: Place, name: &str) -> Option<Place> {
-        let outer = self.unwrap_inline(place).unwrap_or(place);
+    fn find_confirmed_origin(&self, finding: &Finding) -> Option<Place> {
+        let origin =
+            self.ask_origin(finding.place, self.name_key(finding), Effort::for_rule(finding));
+        origin.filter(|origin| !origin.is_guess).map(|origin| origin.place)
+    }
+
+    /// Looks for the marker of a string first, because one render has those for all findings.
+    fn ask_origin(&self, place: Place, name: &str, effort: Effort) -> Option<FindingOrigin> {
+        let outer = self.find_outer(place);
         if self.sources.get(outer.file).rendered_from().is_none() {
-            return Some(outer);
+            return Some(FindingOrigin { place: outer, is_guess: false });
         }
-        let find_only = || {
-            let only =
-                self.search(outer, outer.file, |search, path| search.find_only(path.last()?));
-            only.filter(|only| !self.is_refuted(place, *only))
-        };
-        self.find_probed_origin(place, name)
-            .or_else(|| self.find_setting_operation(place))
-            .or_else(|| self.find_respelled_origin(place))
-            .or_else(find_only)
-            .or_else(|| self.find_literal(outer))
-    }
-
-    /// Guesses the line of a template that computes a value, by its key.
-    fn find_expression(&self, place: Place) -> Option<Place> {
-        let file = self.find_template(place)?;
-        let path =
-            self.files.with_tree(place, |tree| Some(FieldPath::at(tree, place.span.start)))?;
-        let span = find_expression(self.sources.get(file), &path).unwrap_or(Span::at(0));
-        Some(Place { file, span })
+        let certain = self
+            .find_item_removal(place, name)
+            .or_else(|| self.find_probed_origin(place, name))
+            .or_else(|| self.find_setting_operation(place));
+        let certain = certain.map(|place| FindingOrigin { place, is_guess: false });
+        certain.or_else(|| self.find_tested_origin(place, name, effort))
     }
 
     fn is_in_diff(&self, place: Place) -> bool {
@@ -192,9 +188,4 @@ impl SourceMap<'_> {
 /// Whether the mistake is the name of a field, and not what the field holds.
 fn is_about_key(finding: &Finding) -> bool {
     finding.value.as_deref() == Some(finding.field.last_name())
-}
-
-/// Only the findings of rules have an anchor. Other findings describe a change, and are located without an extra render.
-fn is_from_rule(finding: &Finding) -> bool {
-    !finding.anchor.is_empty()
 }

@@ -2,9 +2,9 @@
 
 use super::SourceMap;
 use super::probed::{find_scalar, find_surroundings};
-use super::quoting::{QUOTES, explain_quotes};
+use super::quoting::QUOTES;
 use super::relocation::FindingOrigin;
-use super::respelled::have_same_value;
+use super::trials::Effort;
 use crate::base::finding::{Edit, Finding, Fix};
 use crate::base::source::{FileId, Place, Span};
 use crate::base::yaml::{self, NodeValue};
@@ -24,11 +24,11 @@ impl SourceMap<'_> {
     pub(crate) fn trace_fix(&self, finding: &mut Finding) -> Option<SourceFix> {
         let place = finding.place;
         finding.fix.as_ref()?;
-        let origin = self.find_place_origin(place, self.name_key(finding), true)?;
+        let effort = Effort::for_rule(finding);
+        let origin = self.find_place_origin(place, self.name_key(finding), effort)?;
         self.respell_fix(finding, origin);
-        let template = || self.find_template(place);
         if !self.is_editable(place, origin)
-            || explain_quotes(finding, Some(origin.place), template, self.sources).is_some()
+            || self.explain_quotes(finding, Some(origin.place), effort).is_some()
         {
             return None;
         }
@@ -118,4 +118,12 @@ fn is_plain_string(text: &str) -> bool {
     let value =
         documents.first().and_then(|document| Some(document.tree.value(document.tree.root()?)));
     value == Some(NodeValue::String(text)) && !text.contains([',', '[', ']', '{', '}'])
+}
+
+fn have_same_value(one: &str, other: &str) -> bool {
+    let [one, other] =
+        [one, other].map(|text| yaml::read(text).first().and_then(yaml::YamlDocument::to_json));
+    one.zip(other).is_some_and(|(one, other)| {
+        one == other || one.is_number() && one.as_f64() == other.as_f64()
+    })
 }

@@ -139,6 +139,14 @@ impl FieldPath {
         })
     }
 
+    /// Returns the JSON pointer of the field.
+    pub(crate) fn to_pointer(&self) -> String {
+        self.0.iter().fold(String::new(), |pointer, step| match step {
+            PathStep::Name(name) => extend_pointer(&pointer, name),
+            PathStep::Index(index) => format!("{pointer}/{index}"),
+        })
+    }
+
     /// Appends a relative path.
     #[must_use]
     pub fn join(mut self, below: &Self) -> Self {
@@ -215,6 +223,11 @@ impl PathStep {
             Self::Name(_) => None,
         }
     }
+}
+
+/// Returns the JSON pointer of a key in the map at `pointer`.
+pub(crate) fn extend_pointer(pointer: &str, key: &str) -> String {
+    format!("{pointer}/{}", key.replace('~', "~0").replace('/', "~1"))
 }
 
 /// Splits a leading `list[N]` into the index and the remaining steps.

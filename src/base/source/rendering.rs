@@ -1,6 +1,6 @@
 //! What is kept of a run of Helm or Kustomize, in order to repeat it with edited inputs.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 use std::sync::{Arc, OnceLock};
@@ -17,6 +17,9 @@ pub(crate) trait Rerender: Debug + Send + Sync + RefUnwindSafe {
         edited: &BTreeMap<FileId, String>,
         validates: bool,
     ) -> Result<Vec<String>, RenderFailure>;
+
+    /// Whether [`Self::render`] takes another text for a file.
+    fn can_edit(&self, file: FileId) -> bool;
 
     /// Whether two renders of the same input may differ.
     fn find_volatility(&self) -> Volatility;
@@ -109,8 +112,8 @@ impl TextSelector {
 #[derive(Debug, Default)]
 pub(crate) struct Probes {
     pub mistakes: Vec<InputMistake>,
-    /// By the position of the rendering. It is filled when a finding needs it.
-    pub marked: Vec<OnceLock<Option<MarkedOutput>>>,
+    /// By the position of the rendering.
+    pub marked: Vec<MarkedRenders>,
     /// The positions of the renderings, by the first of their inputs.
     pub by_entry: HashMap<FileId, Vec<usize>>,
 }
@@ -122,15 +125,40 @@ impl Probes {
     }
 }
 
-/// The Gardener objects that are rendered if each string of the inputs ends with a marker.
+/// The renders of one source that show origins. Each is made when a finding needs it.
+#[derive(Debug, Default)]
+pub(crate) struct MarkedRenders {
+    pub strings: OnceLock<MarkedOutput>,
+    /// Once all are used, the other guesses stay untested.
+    pub trials: [OnceLock<MarkedOutput>; 16],
+}
+
+/// What is rendered if some keys and values of the inputs end with a marker.
 #[derive(Debug)]
 pub(crate) struct MarkedOutput {
-    /// A marker is this prefix, a number and an `x`.
-    pub prefix: String,
-    /// The marked strings, by their number.
-    pub places: Vec<Place>,
-    /// The texts of the objects, by their kind, namespace and name without markers.
-    pub objects: HashMap<[String; 3], String>,
+    /// What a trial was asked to test.
+    pub guesses: Vec<Place>,
+    /// What has a marker.
+    pub places: BTreeSet<Place>,
+    /// By kind, namespace and name. There are none if the render failed.
+    pub objects: HashMap<[String; 3], MarkedObject>,
+}
+
+#[derive(Debug)]
+pub(crate) struct MarkedObject {
+    /// The manifest without the markers.
+    pub text: String,
+    /// The offset at which each marker has arrived, in ascending order, and what it stands for.
+    pub markers: Vec<(usize, Place)>,
+}
+
+impl MarkedObject {
+    /// Lists the marked inputs that have reached a key or value.
+    pub(crate) fn list_origins(&self, span: Span) -> Vec<Place> {
+        let count = |end: usize| self.markers.partition_point(|(offset, _)| *offset <= end);
+        let inside = &self.markers[count(span.range().start)..count(span.range().end)];
+        inside.iter().map(|(_, place)| *place).collect()
+    }
 }
 
 /// Something in a values file or patch that the renderer loses.

@@ -115,6 +115,8 @@ pub(super) struct PendingEdits {
     pub is_blocked: bool,
     /// The comments of values and patches that must survive.
     pub kept_comments: KeptComments,
+    /// The source files of the landscape from which the edits promote an entry.
+    pub models: Vec<String>,
 }
 
 impl PendingEdits {
@@ -131,6 +133,7 @@ impl PendingEdits {
             hints: Vec::new(),
             is_blocked: false,
             kept_comments: KeptComments::default(),
+            models: Vec::new(),
         }
     }
 

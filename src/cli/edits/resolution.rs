@@ -295,8 +295,18 @@ impl FileEdits {
             intended: intended.text(),
             template: sources.find_helm_origin(intended),
             kept_comments: edits.kept_comments,
+            models: &[],
         };
-        self.edit_inputs(renderer, loaded.landscape(), intended, transfer, unedited)?;
+        let name = loaded.landscape();
+        if let Err(error) = self.edit_inputs(renderer, name, intended, transfer, unedited) {
+            if edits.models.is_empty() {
+                return Err(error);
+            }
+            // A promoted entry may have another shape than its neighbors.
+            self.texts.clone_from(&before);
+            let copying = Transfer { models: &edits.models, ..transfer };
+            self.edit_inputs(renderer, name, intended, copying, unedited).or(Err(error))?;
+        }
         let changed = self.list_changed_files(&before, &inputs);
         if !changed.is_empty() {
             self.describe(&edits.descriptions[&file]);

@@ -10,7 +10,7 @@ use crate::analysis::probes::outcome::parse_objects;
 use crate::analysis::probes::volatility::VolatileFields;
 use crate::base::model::object::GROUP;
 use crate::base::source::Sources;
-use crate::edit::{FileTexts, changed_paths, first_difference};
+use crate::edit::{FileTexts, changed_paths, first_difference, renamed_paths};
 use crate::host::{CliResult, Io};
 use crate::input::landscapes::{LandscapePreview, RenderedLandscape};
 
@@ -148,7 +148,10 @@ fn find_unintended_field(old: &str, new: &str, intended: &str) -> Option<String>
         return Some("the document".to_owned());
     }
     let missing = changed_paths(old, intended);
-    let wrong = changed_paths(new, intended);
+    let mut wrong = changed_paths(new, intended);
+    // Under its right name, a field can show a second mistake.
+    let renamed = renamed_paths(old, new);
+    wrong.retain(|field| !renamed.contains(field));
     changed_paths(old, new)
         .into_iter()
         .find(|field| wrong.contains(field) || !missing.contains(field))

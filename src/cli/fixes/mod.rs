@@ -13,14 +13,12 @@ use crate::analysis::probes::probe_inputs;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::cli::edits::{PatchedFile, print_patch, print_refused_edit, write_source};
-use crate::edit::FileTexts;
-use crate::edit::input_files;
-use crate::host::CliResult;
-use crate::host::Io;
+use crate::edit::{FileTexts, input_files};
 use crate::host::disk::describe_io_error;
+use crate::host::{CliResult, Io};
 use crate::input::landscapes::LandscapePreview;
 use crate::input::runner::LoadedInputs;
-use crate::linter::lint::{FixCounts, SearchBudget};
+use crate::linter::lint::{FixCounts, LintOutcome, SearchBudget};
 use crate::ops::lint::fix::FixResult;
 pub(super) use landscape::LandscapeFixes;
 use users::{Intentions, RenderedUsers};
@@ -112,9 +110,13 @@ impl<'a> VerifiedFixes<'a> {
 
     /// Combines the results of the landscapes.
     pub(super) fn finish(mut self) -> FixResult {
+        let take = |fixes: &mut LandscapeFixes<'a>| {
+            (fixes.loaded.landscape(), std::mem::take(&mut fixes.result.outcome))
+        };
+        let outcome = LintOutcome::combine(self.landscapes.iter_mut().map(take).collect());
         let mut result = self.landscapes.remove(0).result;
+        result.outcome = outcome;
         for other in self.landscapes {
-            result.outcome.merge(other.result.outcome);
             for (file, findings) in other.result.fixed {
                 result.fixed.entry(file).or_default().extend(findings);
             }

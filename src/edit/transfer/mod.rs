@@ -95,6 +95,8 @@ pub(crate) struct Transfer<'a> {
     /// The result of [`Sources::find_helm_origin`].
     pub template: Option<&'a str>,
     pub kept_comments: KeptComments,
+    /// The source files of another landscape, from which a new item is copied if they have it.
+    pub models: &'a [String],
 }
 
 impl Transfer<'_> {
@@ -221,6 +223,8 @@ impl Transfer<'_> {
         let masked = self.mask(texts);
         let documents = self.parse(texts, &masked);
         let mut finder = self.create_finder(texts, &documents);
+        let parse_model = |text| SourceDocument::parse_all(self.inputs[0], text, text);
+        let models: Vec<_> = self.models.iter().map(String::as_str).flat_map(parse_model).collect();
         let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
         let mut paths = HashSet::new();
         let mut targets = HashSet::new();
@@ -245,7 +249,7 @@ impl Transfer<'_> {
                     if self.extends_template(change, document, origin.node) {
                         return None;
                     }
-                    Some((origin, rewrite::build_edit(change, document, origin.node)?))
+                    Some((origin, rewrite::build_edit(change, document, origin.node, &models)?))
                 }));
             let inserted = std::iter::once_with(|| values::list_inserted_strings(change, &finder));
             let mut candidates = candidates.chain(inserted.flatten());
@@ -352,10 +356,13 @@ pub(crate) fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
     for (file, source) in sources.iter().filter(|(_, source)| source.rendered_from().is_none()) {
         on_disk.entry(source.path()).or_insert(file);
     }
-    let paths = rendered
-        .rendered_from()
-        .unwrap_or_default()
+    let inputs = rendered.rendered_from().unwrap_or_default();
+    // An overlay can build the object of a deployer from several files.
+    let rendering = sources.renderings.iter().find(|rendering| *rendering.inputs == *inputs);
+    let data = rendering.iter().flat_map(|rendering| &rendering.data);
+    let paths = inputs
         .iter()
+        .chain(data.map(|data| &data.file))
         .map(|file| sources.get(*file).path())
         .chain([rendered.path()]);
     paths.filter_map(|path| on_disk.remove(path)).collect()
@@ -374,6 +381,15 @@ pub(crate) fn changed_paths(current: &str, intended: &str) -> Vec<String> {
     let old = yaml::read(current);
     let new = yaml::read(intended);
     let changes = find_changes(&old, (intended, &new));
+    changes.into_iter().map(|change| change.path).collect()
+}
+
+/// Returns the new names of the fields that `intended` has only renamed.
+pub(crate) fn renamed_paths(current: &str, intended: &str) -> Vec<String> {
+    let old = yaml::read(current);
+    let new = yaml::read(intended);
+    let mut changes = find_changes(&old, (intended, &new));
+    changes.retain(|change| matches!(change.operation, Operation::Rename { .. }));
     changes.into_iter().map(|change| change.path).collect()
 }
 

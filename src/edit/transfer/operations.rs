@@ -5,6 +5,7 @@ use super::documents::SourceDocument;
 use super::origins::Origin;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
+use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 use crate::base::yaml::{NodeId, Tree};
 
@@ -65,7 +66,10 @@ pub(super) fn find_shifted(
         }
         _ => return None,
     };
-    let pointer = format_pointer(change)? + "/";
+    let first = change.current.span(*change.current.items(*list).first()?);
+    let steps = FieldPath::at(change.current, first.start);
+    let pointer =
+        FieldPath::of(steps.steps().get(..change.ancestors.len() - 1)?).to_pointer() + "/";
     for document in documents {
         let tree = document.tree();
         for operation in tree.root().map_or(&[][..], |root| tree.items(root)) {
@@ -78,19 +82,4 @@ pub(super) fn find_shifted(
         }
     }
     None
-}
-
-/// Returns the JSON pointer of the changed collection.
-fn format_pointer(change: &Change<'_>) -> Option<String> {
-    let mut pointer = String::new();
-    for ((_, parent), (step, node)) in change.ancestors.iter().zip(&change.ancestors[1..]) {
-        pointer.push('/');
-        if let Step::Key(key) = step {
-            pointer.push_str(key);
-        } else {
-            let index = change.current.items(*parent).iter().position(|item| item == node)?;
-            pointer.push_str(&index.to_string());
-        }
-    }
-    Some(pointer)
 }

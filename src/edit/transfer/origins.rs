@@ -163,7 +163,7 @@ fn list_samples(tree: &Tree<'_>, collection: NodeId) -> Vec<NodeId> {
     samples
 }
 
-fn follow_step(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId> {
+pub(super) fn follow_step(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId> {
     match step {
         Step::Root => None,
         Step::Key(key) => tree.get(parent, key).map(|entry| entry.value),

@@ -1,7 +1,10 @@
 //! Makes a change in a source collection, in the style of that file.
 
-use super::changes::{Change, Identity, Operation, identify_items, identity_node, index_members};
+use super::changes::{
+    Change, Identity, Operation, Step, identify_items, identity_node, index_members,
+};
 use super::documents::SourceDocument;
+use super::origins::follow_step;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
@@ -15,6 +18,7 @@ pub(super) fn build_edit(
     change: &Change<'_>,
     document: &SourceDocument<'_>,
     origin: NodeId,
+    models: &[SourceDocument<'_>],
 ) -> Option<Edit> {
     let layout = document.layout();
     let edit = match change.operation {
@@ -23,7 +27,9 @@ pub(super) fn build_edit(
         Operation::Rename { from, to } => {
             layout.replace_string(layout.own_entry(origin, from)?.0, to)
         }
-        Operation::Insert { list, index } => insert_item(layout, origin, change, (list, index))?,
+        Operation::Insert { list, index } => {
+            insert_item(layout, origin, change, (list, index), models)?
+        }
         Operation::Delete(name) => match layout.tree.value(origin) {
             NodeValue::Mapping => remove_entry(layout, origin, name.0)?,
             _ => {
@@ -67,12 +73,7 @@ fn set_entry(
     {
         return Some(layout.replace_string(old, text));
     }
-    let mut builder = FragmentBuilder {
-        source: layout,
-        intended,
-        moved_entries: Vec::new(),
-        moved_maps: Vec::new(),
-    };
+    let mut builder = FragmentBuilder::new(layout, intended);
     for &(name, old) in layout.pairs(map) {
         if tree.key(name) == key || new_tree.get(intended_map, tree.key(name)).is_none() {
             builder.moved_entries.push((name, old));
@@ -144,7 +145,11 @@ struct FragmentBuilder<'a> {
     moved_maps: Vec<NodeId>,
 }
 
-impl FragmentBuilder<'_> {
+impl<'a> FragmentBuilder<'a> {
+    fn new(source: SourceLayout<'a>, intended: SourceLayout<'a>) -> Self {
+        Self { source, intended, moved_entries: Vec::new(), moved_maps: Vec::new() }
+    }
+
     fn build_item(&self, node: NodeId) -> FragmentItem {
         let tree = self.intended.tree;
         if !tree.is_collection(node) {
@@ -199,12 +204,41 @@ impl FragmentBuilder<'_> {
     }
 }
 
-/// Inserts a renamed copy of the source item that is rendered most like the new one.
+/// Copies the item `name` of the collection that one of the `models` has in the place of `origin`.
+fn copy_model(
+    layout: SourceLayout<'_>,
+    origin: NodeId,
+    name: &str,
+    models: &[SourceDocument<'_>],
+) -> Option<Fragment> {
+    let tree = layout.tree;
+    models.iter().find_map(|model| {
+        let mut own = tree.root()?;
+        let mut other = model.tree().root()?;
+        for step in tree.way_to(tree.span(origin).start) {
+            if own == origin {
+                break;
+            }
+            let step = match step {
+                TreeStep::Key(key) => Step::Key(tree.key(key)),
+                TreeStep::Item(index, item) => identity_node(tree, item)
+                    .map_or(Step::Index(index), |name| Step::Item((tree.key(name), 0))),
+            };
+            own = follow_step(tree, own, step)?;
+            other = follow_step(model.tree(), other, step)?;
+        }
+        let item = follow_step(model.tree(), other, Step::Item((name, 0)))?;
+        Some(FragmentBuilder::new(layout, model.layout()).build_item(item).value)
+    })
+}
+
+/// Inserts the item of a model, or else a renamed copy of the source item that is rendered most like the new one.
 fn insert_item(
     layout: SourceLayout<'_>,
     origin: NodeId,
     change: &Change<'_>,
     (list, index): (NodeId, usize),
+    models: &[SourceDocument<'_>],
 ) -> Option<Edit> {
     let tree = layout.tree;
     let intended = change.intended.tree;
@@ -229,10 +263,13 @@ fn insert_item(
         (Some(previous), _) => previous + usize::from(!is_reversed),
         (None, next) => next? + usize::from(is_reversed),
     };
+    let model = copy_model(layout, origin, name, models);
     if tree.value(origin) == NodeValue::Mapping {
         let pairs = layout.pairs(origin);
         let raw_key = tree.raw(pairs.get(template_index)?.0, layout.text);
-        let value = if layout.is_flow(template) && tree.anchor(template).is_none() {
+        let value = if let Some(model) = model {
+            model
+        } else if layout.is_flow(template) && tree.anchor(template).is_none() {
             Fragment::Node(template)
         } else {
             layout.expand(template, &tree.to_json(template))
@@ -242,6 +279,15 @@ fn insert_item(
             Some(previous) => layout.insert_after(origin, *pairs.get(previous)?, &entry),
             None => layout.insert_above(origin, pairs.first()?.0, &entry),
         });
+    }
+    if let Some(model) = model {
+        let items = tree.items(origin);
+        if layout.is_flow(origin) {
+            return layout.insert_flow_items(items, position, &[layout.render_flow(&model)]);
+        }
+        let lead = layout.slice(layout.line_start(layout.start(template)), layout.start(template));
+        let text = format!("{lead}{}\n", layout.render_block(&model, lead.len()));
+        return layout.insert_block_items(items, position, text);
     }
     let old_name = identity_node(tree, template)?;
     let mut expected = tree.to_json(template);

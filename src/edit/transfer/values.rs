@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
+use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree, TreeStep};
 use crate::edit::fragment::{Fragment, FragmentEntry};
@@ -54,16 +55,11 @@ impl<'t> ReplacedValue<'t> {
         let current = change.current;
         let intended = change.intended.tree;
         let entry = current.get(change.ancestors.last()?.1, key)?;
-        let segments =
-            current.way_to(current.span(entry.key).start).into_iter().map(|step| match step {
-                TreeStep::Key(key) => ["/", current.key(key)].concat(),
-                TreeStep::Item(index, _) => format!("/{index}"),
-            });
         Some(Self {
             node: entry.value,
             old: read_string(current, entry.value)?,
             new: read_string(intended, intended.get(map, key)?.value)?,
-            pointer: segments.collect(),
+            pointer: FieldPath::at(current, current.span(entry.key).start).to_pointer(),
         })
     }
 }

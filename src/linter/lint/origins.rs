@@ -4,6 +4,8 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use super::LintOutcome;
+use super::outcome::{LandscapeFindings, identify_finding};
+use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, FindingCause};
 use crate::base::sort::StableSort as _;
@@ -16,14 +18,18 @@ struct Moved {
     from: Place,
 }
 
+/// The positions of the landscapes in which a rule reports a place.
+type Reach = HashMap<(&'static str, Place), BTreeSet<usize>>;
+
 /// Moves each finding to its origin. Marks the inputs whose other lines must not be quoted.
 pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) {
-    if outcome.files.iter().all(|file| sources.get(*file).rendered_from().is_none()) {
+    let is_plain = outcome.files.iter().all(|file| sources.get(*file).rendered_from().is_none());
+    if is_plain && outcome.landscapes.is_empty() {
         return;
     }
     let wrapped = list_wrapped_inputs(&outcome.findings, sources);
     let findings = std::mem::take(&mut outcome.findings);
-    let mut moved = move_findings(findings, sources);
+    let (mut moved, reach) = move_findings(findings, &outcome.landscapes, sources);
     link_repetitions(&mut moved);
     let mut files: HashSet<FileId> = outcome.files.iter().copied().collect();
     let mut users = HashMap::new();
@@ -31,6 +37,8 @@ pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) 
     for Moved { finding, .. } in &moved {
         affected.entry(finding.place).or_default().insert(finding.subject.qualified());
     }
+    let inputs =
+        Vec::from_iter(outcome.landscapes.iter().map(|landscape| list_inputs(landscape, sources)));
     for Moved { mut finding, from } in moved {
         let key = (finding.place.file, finding.subject.kind.clone());
         let objects = *users.entry(key).or_insert_with(|| count_objects(&finding, sources));
@@ -45,6 +53,13 @@ pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) 
             finding.message +=
                 &format!(" (in {} {})", finding.subject.kind(), finding.subject.qualified());
         }
+        let landscapes = &reach[&(finding.rule, finding.place)];
+        let readers = inputs.iter().filter(|files| files.contains(&finding.place.file));
+        if !landscapes.is_empty() && readers.count() > landscapes.len() {
+            let names = landscapes.iter().map(|index| outcome.landscapes[*index].name.clone());
+            finding.message +=
+                &format!(" (only in {})", join_truncated(&Vec::from_iter(names), 3, 4));
+        }
         if files.insert(finding.place.file) {
             outcome.files.push(finding.place.file);
         }
@@ -54,6 +69,14 @@ pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) 
     for file in wrapped {
         sources.mark_confidential(file);
     }
+}
+
+/// Lists the manifests of a landscape, and the files that those are rendered from.
+fn list_inputs(landscape: &LandscapeFindings, sources: &Sources) -> HashSet<FileId> {
+    let mut lists: Vec<_> =
+        landscape.files.iter().filter_map(|file| sources.get(*file).rendered_from()).collect();
+    lists.dedup_by_key(|inputs| inputs.as_ptr());
+    lists.into_iter().flatten().chain(&landscape.files).copied().collect()
 }
 
 /// Lists the inputs of the reported manifests that a Secret or ConfigMap wraps.
@@ -71,19 +94,22 @@ fn list_wrapped_inputs(findings: &[Finding], sources: &Sources) -> BTreeSet<File
 }
 
 /// Returns the findings in the order of their origins. Those of several landscapes can become equal.
-fn move_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<Moved> {
+fn move_findings(
+    findings: Vec<Finding>,
+    all: &[LandscapeFindings],
+    sources: &Sources,
+) -> (Vec<Moved>, Reach) {
     let map = SourceMap::new(sources);
     let mut seen = HashSet::new();
     let mut moved = Vec::new();
+    let mut reach = Reach::new();
     for mut finding in findings {
         let from = finding.place;
+        let identity = identify_finding(&finding);
         map.relocate_finding(&mut finding);
-        if seen.insert((
-            finding.rule,
-            finding.place,
-            finding.subject.qualified(),
-            finding.field_and_message(),
-        )) {
+        let landscapes = (0..all.len()).filter(|index| all[*index].findings.contains(&identity));
+        reach.entry((finding.rule, finding.place)).or_default().extend(landscapes);
+        if seen.insert(identify_finding(&finding)) {
             moved.push(Moved { finding, from });
         }
     }
@@ -98,7 +124,7 @@ fn move_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<Moved> {
         let Place { file, span } = finding.place;
         (!mistaken.contains(&file), file, from.file != file, span.start)
     });
-    moved
+    (moved, reach)
 }
 
 /// A line that several objects share is one mistake, so the first of its findings stands for the others.

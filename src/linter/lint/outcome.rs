@@ -34,9 +34,42 @@ pub struct LintOutcome {
     /// The verdict for each object, if `Settings::answers` is set.
     pub answers: LintVerdicts,
     pub(crate) implications: Implications,
+    /// Empty unless the results of several landscapes are merged.
+    pub(crate) landscapes: Vec<LandscapeFindings>,
+}
+
+/// What one landscape has contributed to a merged result.
+#[derive(Clone, Debug)]
+pub(crate) struct LandscapeFindings {
+    pub name: String,
+    pub files: Vec<FileId>,
+    pub findings: HashSet<FindingIdentity>,
+}
+
+/// Equal for the findings that a report shows once.
+pub(crate) type FindingIdentity = (&'static str, Place, String, String);
+
+pub(super) fn identify_finding(finding: &Finding) -> FindingIdentity {
+    (finding.rule, finding.place, finding.subject.qualified(), finding.field_and_message())
 }
 
 impl LintOutcome {
+    /// Combines the results of landscapes, each with its name.
+    pub(crate) fn combine(mut outcomes: Vec<(Option<&str>, Self)>) -> Self {
+        let mut landscapes = Vec::new();
+        for (name, outcome) in outcomes.iter().filter(|_| outcomes.len() > 1) {
+            landscapes.extend(name.map(|name| LandscapeFindings {
+                name: name.to_owned(),
+                files: outcome.files.clone(),
+                findings: outcome.findings.iter().map(identify_finding).collect(),
+            }));
+        }
+        let mut others = outcomes.drain(..).map(|(_, outcome)| outcome);
+        let mut combined = others.next().unwrap_or_default();
+        others.for_each(|other| combined.merge(other));
+        Self { landscapes, ..combined }
+    }
+
     /// Adds the result of another landscape. A finding in a shared file is kept once.
     pub(crate) fn merge(&mut self, other: Self) {
         self.findings.extend(other.findings);
@@ -59,14 +92,7 @@ impl LintOutcome {
         let mut files = HashSet::new();
         let mut findings = HashSet::new();
         self.files.retain(|file| files.insert(*file));
-        self.findings.retain(|finding| {
-            findings.insert((
-                finding.rule,
-                finding.place,
-                finding.subject.qualified(),
-                finding.field_and_message(),
-            ))
-        });
+        self.findings.retain(|finding| findings.insert(identify_finding(finding)));
         self.findings.stable_sort_by_key(|finding| finding.place.file);
         self.recount();
     }

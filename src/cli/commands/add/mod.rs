@@ -88,6 +88,7 @@ fn add_to_landscape(
     } else {
         None
     };
+    edits.models = stage.iter().flat_map(previous_stage::StageFiles::list_source_texts).collect();
     let stage_files = stage
         .as_ref()
         .map(|stage| parse_files(&stage.sources, &stage.manifests))

@@ -1,5 +1,7 @@
 //! Reads the landscape that precedes the edited one in `check.promotion-order`.
 
+use std::collections::BTreeSet;
+
 use crate::analysis::landscape::InputFile;
 use crate::base::source::Sources;
 use crate::cli::edits::landscape_policy;
@@ -11,6 +13,17 @@ pub(super) struct StageFiles {
     pub name: String,
     pub sources: Sources,
     pub manifests: Vec<InputFile>,
+}
+
+impl StageFiles {
+    /// Returns the texts that the manifests are rendered from.
+    pub(super) fn list_source_texts(&self) -> Vec<String> {
+        let sources = &self.sources;
+        let inputs =
+            self.manifests.iter().filter_map(|input| sources.get(input.file).rendered_from());
+        let files: BTreeSet<_> = inputs.flatten().collect();
+        files.into_iter().map(|file| sources.get(*file).text().to_owned()).collect()
+    }
 }
 
 /// Reads only the manifests, so no access to that landscape's cluster is needed.

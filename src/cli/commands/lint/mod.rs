@@ -275,7 +275,7 @@ fn lint_landscapes(
 ) -> CliResult<LintResult> {
     let budget = SearchBudget::default();
     let mut to_fix = Vec::new();
-    let mut outcomes = landscapes.iter().enumerate().map(|(index, loaded)| {
+    let outcomes = landscapes.iter().enumerate().map(|(index, loaded)| {
         let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
         let settings = lint_settings(args, loaded);
         let target = args
@@ -298,12 +298,9 @@ fn lint_landscapes(
         if args.fix || args.diff {
             to_fix.push(outcome.clone());
         }
-        CliResult::Ok(outcome)
+        Ok((loaded.landscape(), outcome))
     });
-    let mut outcome = outcomes.next().transpose()?.unwrap_or_default();
-    for other in outcomes {
-        outcome.merge(other?);
-    }
+    let outcome = LintOutcome::combine(outcomes.collect::<CliResult<_>>()?);
     Ok(LintResult { outcome, to_fix, budget })
 }
 

@@ -143,6 +143,7 @@ impl SourceEditor<'_, '_> {
             inputs: &target.inputs,
             intended: target.intended,
             template: None,
+            models: &[],
         }
     }
 

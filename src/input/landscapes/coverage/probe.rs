@@ -14,10 +14,9 @@ use crate::input::landscapes::assembly::discovery::discover;
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::files::hunks::CodeLines;
-use crate::input::landscapes::files::markers::Markers;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::probe_monitor::{EarlyEnd, ProbeMonitor};
+use crate::input::landscapes::loading::probe_monitor::{EarlyEnd, ProbeMonitor, Trace};
 use crate::input::landscapes::loading::sources::load_landscape;
 use crate::input::landscapes::rendering::archives::{Member, list_members, pack};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
@@ -163,14 +162,9 @@ impl<'p, 'a> Prober<'p, 'a> {
         outcome
     }
 
-    /// Returns the numbers of the `markers` in `files` that reach a Gardener object.
-    pub(crate) fn trace(
-        &mut self,
-        files: &[ProbedFile<'_>],
-        markers: Markers,
-        max_renders: usize,
-    ) -> HashSet<usize> {
-        self.monitor.start_trace(markers, max_renders);
+    /// Returns the numbers of the markers in `files` that reach a Gardener object.
+    pub(crate) fn trace(&mut self, files: &[ProbedFile<'_>], trace: Trace) -> HashSet<usize> {
+        self.monitor.start_trace(trace);
         self.probe(files);
         self.monitor.finish_trace()
     }

@@ -10,7 +10,6 @@ pub(super) mod hunks;
 pub(super) mod inline_files;
 pub(super) mod key_edits;
 pub(super) mod limits;
-pub(super) mod markers;
 pub(super) mod mentions;
 pub(super) mod outline;
 pub(super) mod scalars;

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
+use crate::analysis::probes::markers::Markers;
 use crate::base::model::object::{GROUP, ObjectKind};
 use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::files::markers::Markers;
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 
 /// The limit for the runs of a renderer in all probes of one check.
@@ -40,19 +40,52 @@ pub(crate) struct ProbeMonitor {
 }
 
 /// A probe that ends when all of its markers have been seen.
-struct Trace {
+pub(crate) struct Trace {
     markers: Markers,
+    /// The marked values, by the number of their marker.
+    pub originals: Vec<Value>,
     seen: HashSet<usize>,
-    max_renders: usize,
+    pub max_renders: usize,
 }
 
 impl Trace {
+    pub(crate) fn new() -> Self {
+        let markers = Markers::new();
+        Self { markers, originals: Vec::new(), seen: HashSet::new(), max_renders: 0 }
+    }
+
+    /// Returns a string with the next marker, or that marker in place of any other value.
+    pub(crate) fn mark(&mut self, value: Value) -> Value {
+        let marker = self.markers.format(self.originals.len());
+        let marked = value.as_str().unwrap_or_default().to_owned() + &marker;
+        self.originals.push(value);
+        marked.into()
+    }
+
+    /// Puts the original values back, and adds the numbers of their markers to `found`.
+    fn restore(&self, value: &mut Value, found: &mut Vec<usize>) {
+        match value {
+            Value::Array(items) => items.iter_mut().for_each(|item| self.restore(item, found)),
+            Value::Object(entries) => {
+                entries.values_mut().for_each(|item| self.restore(item, found));
+            }
+            Value::String(text) => {
+                let (plain, markers) = self.markers.remove(text);
+                found.extend(markers.iter().map(|(_, number)| number));
+                let replaced = markers.first().filter(|_| plain.is_empty());
+                let original = replaced.and_then(|(_, number)| self.originals.get(*number));
+                *value = original.cloned().unwrap_or_else(|| plain.into());
+            }
+            _ => {}
+        }
+    }
+
     /// A marker counts only in an object that is otherwise unmodified. Elsewhere it may have taken
     /// another branch of a template, or escaped a patch that overrides the real value.
     fn observe(&mut self, output: &str, unmodified: &HashSet<Value>) {
         for mut object in parse_documents(output) {
             let mut found = Vec::new();
-            self.markers.restore(&mut object, &mut found);
+            self.restore(&mut object, &mut found);
             if string_at(&object, "/apiVersion").starts_with(GROUP)
                 && ObjectKind::from_name(string_at(&object, "/kind")).is_some()
                 && unmodified.contains(&object)
@@ -82,9 +115,8 @@ impl ProbeMonitor {
         self.is_probing = true;
     }
 
-    pub(crate) fn start_trace(&mut self, markers: Markers, max_renders: usize) {
-        let max_renders = max_renders.min(MAX_RENDERS);
-        self.trace = Some(Trace { markers, seen: HashSet::new(), max_renders });
+    pub(crate) fn start_trace(&mut self, trace: Trace) {
+        self.trace = Some(trace);
     }
 
     /// Returns the numbers of the markers that reached a Gardener object. The trace precedes all
@@ -108,7 +140,8 @@ impl ProbeMonitor {
         if self.is_probing && self.end.is_none() {
             self.jobs += 1;
             self.renders += usize::from(!is_cached);
-            let limit = self.trace.as_ref().map_or(MAX_RENDERS, |trace| trace.max_renders);
+            let limit =
+                self.trace.as_ref().map_or(MAX_RENDERS, |trace| trace.max_renders.min(MAX_RENDERS));
             if !is_cached && self.renders > limit {
                 self.end = Some(EarlyEnd::Limit);
             }
@@ -128,7 +161,7 @@ impl ProbeMonitor {
                 let parse = || known.texts.iter().flat_map(|text| parse_documents(text)).collect();
                 trace.observe(output, known.objects.get_or_insert_with(parse));
             }
-            if trace.seen.len() == trace.markers.count() {
+            if trace.seen.len() == trace.originals.len() {
                 self.end = Some(EarlyEnd::Difference);
             }
             return;

@@ -1,10 +1,10 @@
-//! Confirms many edits with one render, by replacing their values with markers.
+//! Confirms many edits with one render, by marking their values.
 
 use super::EditAnalysis;
 use super::edit::{Edit, EditScope, Patch};
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::input::landscapes::files::key_edits::{KeyEdit, Leaf, LeafRole};
-use crate::input::landscapes::files::markers::Markers;
+use crate::input::landscapes::loading::probe_monitor::Trace;
 use crate::input::repository::split_path;
 
 /// A single edit takes only one render anyway.
@@ -18,27 +18,27 @@ impl EditAnalysis<'_, '_> {
         edits: Vec<Edit<'i>>,
         confirmed: &mut Vec<Edit<'i>>,
     ) -> Vec<Edit<'i>> {
-        let mut markers = Markers::new();
+        let mut trace = Trace::new();
         let mut patches = Vec::new();
         let mut numbers = Vec::new();
         for edit in &edits {
-            let first = markers.count();
+            let first = trace.originals.len();
             if let EditScope::Key(change, key_edit) = &edit.scope {
-                for mut leaf in list_traceable_leaves(&self.inputs[edit.input].path, key_edit) {
-                    markers.mark(&mut leaf.value);
-                    let marked = change.rewrite(leaf.node, Some(leaf.value));
+                for leaf in list_traceable_leaves(&self.inputs[edit.input].path, key_edit) {
+                    let marked = change.rewrite(leaf.node, Some(trace.mark(leaf.value)));
                     patches
                         .extend(marked.into_iter().map(|patch| (edit.input, Patch::Node(patch))));
                 }
             }
-            numbers.push(first..markers.count());
+            numbers.push(first..trace.originals.len());
         }
         let count = numbers.iter().filter(|range| !range.is_empty()).count();
         if count < MIN_EDITS {
             return edits;
         }
         // Beyond one render per edit, undoing them one by one is cheaper.
-        let seen = self.prober.trace(&self.apply_patches(&patches), markers, count);
+        trace.max_renders = count;
+        let seen = self.prober.trace(&self.apply_patches(&patches), trace);
         let mut others = Vec::new();
         for (edit, mut range) in edits.into_iter().zip(numbers) {
             if !range.is_empty() && range.all(|number| seen.contains(&number)) {

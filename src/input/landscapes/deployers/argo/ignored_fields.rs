@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::GROUP;
+use crate::base::model::path::extend_pointer;
 use crate::input::landscapes::deployers::argo::patterns::PathPattern;
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
 use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
@@ -91,7 +92,7 @@ pub(super) fn convert_jq_path(expression: &str) -> Option<String> {
         if segment.is_empty() {
             return None;
         }
-        pointer.extend(["/", &segment.replace('~', "~0").replace('/', "~1")]);
+        pointer = extend_pointer(&pointer, segment);
         rest = after.trim_start_matches('?');
     }
     Some(pointer).filter(|pointer| !pointer.is_empty())

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::model::object::GROUP;
+use crate::base::model::path::extend_pointer;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileChange, FileId, HelmFeature, HelmFeatureUse};
 use crate::input::landscapes::files::content::{
@@ -143,8 +144,7 @@ fn list_equal_values(new: &Value, old: &Value, pointer: &str, found: &mut Vec<St
     match new {
         Value::Object(entries) => {
             for (key, value) in entries {
-                let escaped = key.replace('~', "~0").replace('/', "~1");
-                list_equal_values(value, &old[key], &format!("{pointer}/{escaped}"), found);
+                list_equal_values(value, &old[key], &extend_pointer(pointer, key), found);
             }
         }
         Value::Array(items) => {

@@ -84,8 +84,10 @@ impl ManifestLoader<'_> {
             {
                 data.push(described);
             }
-            // The mistake that stops a chart can also be in a template.
-            if result == JobResult::Failed && job.renderer == Renderer::Helm {
+            // A probe can also edit a template.
+            let is_template = input.path.split('/').any(|part| part == "templates")
+                || self.sources.get(file).text().contains("{{");
+            if job.renderer == Renderer::Helm && is_template {
                 paths.entry(file).or_insert_with(|| input.path.clone());
             }
         }
@@ -98,12 +100,12 @@ impl ManifestLoader<'_> {
                 continue;
             }
             let outline = self.outline(InputFile { file, fault: None });
+            let is_definition = job.definitions.contains(&path) && !is_kustomization(&path);
             let is_values = job.renderer == Renderer::Helm
-                && job.definitions.contains(&path)
-                && !is_kustomization(&path)
+                && is_definition
                 && outline.iter().all(|document| document.identity().is_none());
             let text = self.sources.get(file).text();
-            if is_values || selectors.iter().any(|selector| text.contains(&selector.kind)) {
+            if is_definition || selectors.iter().any(|selector| text.contains(&selector.kind)) {
                 let extent = if is_values { DataExtent::Supplied } else { DataExtent::Parts };
                 data.push(DataFile { selectors, ..self.describe_file(file, extent) });
                 paths.insert(file, path);

@@ -106,6 +106,10 @@ impl Rerender for AssertUnwindSafe<RepeatableJob> {
         Ok(split_documents(&output).map(add_namespace).collect())
     }
 
+    fn can_edit(&self, file: FileId) -> bool {
+        self.paths.contains_key(&file)
+    }
+
     fn find_volatility(&self) -> Volatility {
         let charts = self.job.iter().filter(|job| job.renderer == Renderer::Helm);
         let paths = charts.flat_map(|job| &job.inputs).map(|input| &input.path);

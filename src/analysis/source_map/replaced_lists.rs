@@ -1,0 +1,126 @@
+//! Explains that something is missing because values or a merge patch replace a whole list.
+
+use super::SourceMap;
+use super::quoting::QUOTES;
+use crate::analysis::messages::quoted;
+use crate::analysis::probes::texts::{DataText, ParsedData};
+use crate::base::finding::{Finding, Label};
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::source::rendering::Rendering;
+use crate::base::source::{FileChange, Place};
+use crate::base::yaml::{NodeId, Tree};
+
+impl SourceMap<'_> {
+    /// Returns the help for a missing field that the base has, in a list that a merge patch repeats.
+    pub(super) fn explain_replaced_list(&self, finding: &Finding, origin: Place) -> Option<String> {
+        let steps = finding.field.steps();
+        let index = steps.iter().position(|step| matches!(step, PathStep::Index(_)))?;
+        let list = FieldPath::of(&steps[..index]);
+        let field = FieldPath::of(&steps[index + 1..]);
+        let has = |place: Place, path: &FieldPath| {
+            self.files.with_tree(place, |tree| path.find_node(tree, tree.root()?)).is_some()
+        };
+        if has(finding.place, &finding.field) || !has(origin, &list) {
+            return None;
+        }
+        let base = self.find_base(finding).filter(|base| base.file != origin.file)?;
+        self.files.with_tree(base, |tree| {
+            let entries = tree.items(list.find_node(tree, tree.root()?)?);
+            entries.iter().find_map(|entry| field.find_node(tree, *entry))
+        })?;
+        Some(format!(
+            "Kustomize replaces the list `{}`, and does not merge its entries; repeat the fields of {}, or use a JSON patch",
+            list.last_name(),
+            self.sources.get(base.file).name()
+        ))
+    }
+
+    /// Labels the list with which Helm values replace an entry that has the value of a finding.
+    pub(super) fn find_replaced_entry(&self, finding: &Finding) -> Option<Label> {
+        // The finding about a removal has the entry as a location in the base.
+        let removed =
+            finding.related.first().map(|label| label.place).filter(|place| {
+                self.sources.change_of(place.file).is_some_and(FileChange::is_in_base)
+            });
+        let removed = removed.map(|place| self.sources.get(place.file).slice(place.span));
+        let value = removed.map(|text| text.trim_matches(QUOTES)).or(finding.value.as_deref());
+        let value = value.filter(|value| !value.is_empty())?;
+        let places = finding.related.iter().map(|label| label.place).chain([finding.place]);
+        let mut renderings = places.flat_map(|place| self.sources.list_renderings(place.file));
+        renderings.find_map(|(_, rendering)| self.find_replacing_list(rendering, value))
+    }
+
+    fn find_replacing_list(&self, rendering: &Rendering, value: &str) -> Option<Label> {
+        let sources = self.sources;
+        let mut output = rendering.output.iter().map(|file| sources.get(*file).text());
+        if rendering.data.len() < 2 || !rendering.is_helm || output.any(|text| text.contains(value))
+        {
+            return None;
+        }
+        let files =
+            rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file))));
+        let files: Vec<_> = files.collect();
+        let texts = files.iter().flat_map(|(data, parsed)| parsed.list_texts(data, true));
+        let texts: Vec<_> = texts.filter(|text| text.is_values).collect();
+        for lost in &texts {
+            for path in list_holders(&lost.document.tree, lost.root, value) {
+                let mut others =
+                    texts.iter().rev().filter(|other| other.data.defaults_of.is_none());
+                if let Some(place) =
+                    others.find_map(|other| find_list_without(other, lost, &path, value))
+                {
+                    let text = format!(
+                        "Helm replaces the list of {} with this one, and does not merge them; repeat the entry for {} here",
+                        sources.get(lost.data.file).name(),
+                        quoted(value)
+                    );
+                    return Some(Label { place, text });
+                }
+            }
+        }
+        None
+    }
+}
+
+/// Returns the key of the list at `path` in `text`, if that lacks `value`. The path is one of the `lost` text.
+fn find_list_without(
+    text: &DataText<'_>,
+    lost: &DataText<'_>,
+    path: &[&str],
+    value: &str,
+) -> Option<Place> {
+    let tree = &text.document.tree;
+    let subchart = lost.data.defaults_of.as_deref().filter(|name| !name.is_empty());
+    let mut key = None;
+    let mut node = text.root;
+    for name in subchart.into_iter().chain(path.iter().copied()) {
+        let entry = tree.get(node, name)?;
+        key = Some(entry.key);
+        node = entry.value;
+    }
+    let is_replacement = tree.is_collection(node) && !has_value(tree, node, value);
+    is_replacement.then_some(Place { file: text.data.file, span: tree.span(key?) })
+}
+
+/// Lists the keys that lead to each outermost list with `value`.
+fn list_holders<'t>(tree: &'t Tree<'_>, map: NodeId, value: &str) -> Vec<Vec<&'t str>> {
+    let mut paths = Vec::new();
+    for entry in tree.entries(map) {
+        let mut inner = list_holders(tree, entry.value, value);
+        if tree.items(entry.value).iter().any(|item| has_value(tree, *item, value)) {
+            inner.push(Vec::new());
+        }
+        paths.extend(inner.into_iter().map(|path| [vec![tree.key(entry.key)], path].concat()));
+    }
+    paths
+}
+
+fn has_value(tree: &Tree<'_>, node: NodeId, value: &str) -> bool {
+    let mut children =
+        tree.entries(node).map(|entry| entry.value).chain(tree.items(node).iter().copied());
+    if tree.is_collection(node) {
+        children.any(|child| has_value(tree, child, value))
+    } else {
+        tree.key(node) == value
+    }
+}

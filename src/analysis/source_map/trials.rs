@@ -1,0 +1,167 @@
+//! Tests guesses about an origin: it marks them, renders again, and looks where the markers arrive.
+
+use super::SourceMap;
+use super::origins::OriginSearch;
+use super::probed::find_surroundings;
+use super::relocation::FindingOrigin;
+use super::rendered_value::{RenderedValue, find_scalar_value};
+use crate::analysis::probes::markers::render_marked_guesses;
+use crate::base::finding::{Finding, Severity};
+use crate::base::source::rendering::MarkedOutput;
+use crate::base::source::{Place, Span};
+
+/// A value is tried first, then its key, and then the entry that has it.
+const MAX_LEVELS: usize = 3;
+
+/// How much it may cost to find an origin.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effort {
+    /// No render.
+    Guess,
+    /// The one render in which all strings are marked.
+    Strings,
+    /// Also renders that test guesses.
+    Trials,
+}
+
+impl Effort {
+    /// Only the findings of rules have an anchor. Other findings describe a change, whose diff shows the origin.
+    pub(super) fn for_finding(finding: &Finding) -> Self {
+        if finding.anchor.is_empty() { Self::Guess } else { Self::for_rule(finding) }
+    }
+
+    /// Correct input has notes too, and must stay fast.
+    pub(super) fn for_rule(finding: &Finding) -> Self {
+        if finding.severity == Severity::Note { Self::Strings } else { Self::Trials }
+    }
+}
+
+/// What the renders have shown about some guesses.
+enum Trial {
+    Confirmed(Place),
+    /// Lists those that were tested.
+    Refuted(Vec<Place>),
+    Undetermined,
+}
+
+impl<'s> SourceMap<'s> {
+    /// Returns the first guess that a render confirms, or else the best one that it does not refute.
+    /// A key stands for its value, unless it is the `name` that the finding is about.
+    pub(super) fn find_tested_origin(
+        &self,
+        place: Place,
+        name: &str,
+        effort: Effort,
+    ) -> Option<FindingOrigin> {
+        let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
+        let is_named = self.sources.get(place.file).slice(place.span) == name;
+        let start = value.filter(|_| !is_named).map_or(place, |span| Place { span, ..place });
+        let likely = self.trace(place);
+        let mut refuted = Vec::new();
+        let confirmed = self.search(start, self.find_outer(place).file, |search, path| {
+            for value in path.iter().rev().take(MAX_LEVELS) {
+                let groups = self.list_guesses(place, search, value);
+                for guesses in groups.iter().filter(|guesses| !guesses.is_empty()) {
+                    match self.try_guesses(Place { span: value.span, ..place }, guesses, effort) {
+                        Trial::Confirmed(origin) => return Some(origin),
+                        Trial::Refuted(tested) => refuted.extend(tested),
+                        Trial::Undetermined => {}
+                    }
+                }
+                // An untested source of the value says more than the template that prints its key.
+                if groups.iter().flatten().any(|guess| Some(*guess) == likely)
+                    && likely.is_some_and(|likely| !refuted.contains(&likely))
+                {
+                    break;
+                }
+            }
+            None
+        });
+        if let Some(place) = confirmed {
+            return Some(FindingOrigin { place, is_guess: false });
+        }
+        let outer = self.find_outer(place);
+        let only = self.search(outer, outer.file, |search, path| search.find_only(path.last()?));
+        let origin = only.or(likely).filter(|origin| !refuted.contains(origin))?;
+        Some(FindingOrigin { place: origin, is_guess: only.is_none() })
+    }
+
+    /// Returns the place at which a template spells out the key at `place`, or that of the value there.
+    pub(super) fn find_template_key(&self, place: Place, effort: Effort) -> Option<Place> {
+        let span = self.files.with_tree(place, |tree| {
+            Some(tree.span(*find_surroundings(tree, place.span.start)?.0.last()?))
+        })?;
+        let key = Place { span, ..place };
+        let outer = self.find_outer(place).file;
+        let guesses =
+            self.search(key, outer, |search, path| Some(search.list_literals(path.last()?)))?;
+        match self.try_guesses(key, &guesses, effort) {
+            Trial::Confirmed(origin) => Some(origin),
+            Trial::Refuted(_) | Trial::Undetermined => None,
+        }
+    }
+
+    /// Returns the expression that a template prints after the key of the value at `place`.
+    pub(super) fn find_expression(&self, place: Place, effort: Effort) -> Option<Place> {
+        let key = self.find_template_key(place, effort)?;
+        let template = self.sources.get(key.file);
+        let line = template.line_span(template.line_index(key.span.start));
+        let (_, rest) = template.slice(Span { start: key.span.end, ..line }).split_once(':')?;
+        let span = Span::new(line.range().end - rest.trim_start().len(), line.range().end);
+        rest.contains("{{").then_some(Place { span, ..key })
+    }
+
+    /// Lists the guesses in the data and those in the templates, in the order in which they are tried.
+    fn list_guesses(
+        &self,
+        place: Place,
+        search: &OriginSearch<'_, 's>,
+        value: &RenderedValue<'_>,
+    ) -> [Vec<Place>; 2] {
+        let data = self.sources.list_renderings(place.file).flat_map(|(_, job)| &job.data);
+        let mut groups = [search.list_equal(value, data), search.list_literals(value)];
+        if value.is_key {
+            groups.reverse();
+        }
+        groups
+    }
+
+    /// Tries all `guesses` together, and the first alone if that breaks the render.
+    fn try_guesses(&self, place: Place, guesses: &[Place], effort: Effort) -> Trial {
+        let Some(probes) = self.sources.probes.as_deref().filter(|_| !guesses.is_empty()) else {
+            return Trial::Undetermined;
+        };
+        let read = |marked: &'s MarkedOutput| {
+            let arrivals =
+                self.read_marked(place, marked, |probe| probe.list_arrivals(place.span))?;
+            let is_tested = |guess: &Place| marked.places.contains(guess);
+            Some(match guesses.iter().find(|guess| arrivals.contains(guess)) {
+                Some(origin) => Trial::Confirmed(*origin),
+                None => Trial::Refuted(guesses.iter().copied().filter(is_tested).collect()),
+            })
+        };
+        let mut result = Trial::Undetermined;
+        for (position, rendering) in self.sources.list_renderings(place.file) {
+            let renders = &probes.marked[position];
+            let render = |guesses: &[Place]| {
+                let mut trials = renders.trials.iter().map(|trial| {
+                    trial.get_or_init(|| render_marked_guesses(rendering, self.sources, guesses))
+                });
+                trials.find(|trial| trial.guesses == guesses).and_then(read)
+            };
+            let mut trial = renders.strings.get().and_then(read);
+            let is_open = match &trial {
+                Some(Trial::Refuted(tested)) => tested.len() < guesses.len(),
+                other => other.is_none(),
+            };
+            if is_open && effort == Effort::Trials {
+                trial = render(guesses).or_else(|| render(&guesses[..1])).or(trial);
+            }
+            result = trial.unwrap_or(result);
+            if matches!(result, Trial::Confirmed(_)) {
+                break;
+            }
+        }
+        result
+    }
+}
