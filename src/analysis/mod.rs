@@ -1,5 +1,6 @@
 //! The objects in the input and the references between them.
 
+pub(crate) mod binding_successors;
 pub(crate) mod embedded;
 pub(crate) mod forecast;
 pub(crate) mod garden;
@@ -15,7 +16,6 @@ pub(crate) mod probes;
 pub(crate) mod profile_errors;
 pub(crate) mod projects;
 pub(crate) mod resolution;
-pub(crate) mod reused_bindings;
 mod snapshot;
 pub(crate) mod source_map;
 pub(crate) mod template_outline;

@@ -3,10 +3,9 @@
 use std::collections::HashMap;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::apply::object::MergedRequest;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
@@ -33,7 +32,7 @@ fn describes_change(finding: &Finding, operation: Operation) -> bool {
 pub(super) fn admit_requests(
     requests: &[&MergedRequest<'_>],
     context: &Landscape<'_>,
-    projects: &ProjectNames<'_>,
+    projects: &ProjectFacts<'_>,
     sources: &Sources,
     settings: &Settings,
 ) -> Vec<Vec<Finding>> {

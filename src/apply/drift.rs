@@ -1,7 +1,8 @@
-//! Reports Shoot versions that change, or may change, although the manifest does not change them.
+//! Reports the versions and other fields of Shoots that change, or may change, although the manifest does not change them.
 
 use std::collections::HashMap;
 
+use super::admission::is_rejection;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::has_placeholder;
 use crate::analysis::messages::quoted;
@@ -12,9 +13,13 @@ use crate::apply::store::{ApplyStatus, Store};
 use crate::base::diagnostic::SideEffect;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::release::Behavior;
 use crate::base::source::Place;
+use crate::gardener::apply::controller_edits::list_controller_edits;
 use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
-use crate::linter::rules::change::{implicit_update, rejected_on_reapply, version_drift};
+use crate::linter::rules::change::{
+    drifted_fields, implicit_update, rejected_on_reapply, version_drift,
+};
 
 /// The versions in manifests that have drifted, and how certain that is.
 #[derive(Debug, Default)]
@@ -113,6 +118,45 @@ pub(super) fn report_version_changes<'a>(
         }
     }
     drifted
+}
+
+/// Reports the other fields that Gardener has changed in the exported Shoots. For the rejection of such
+/// a field, the remedy is the stored value.
+pub(super) fn report_controller_edits<'a>(results: &mut [SimulatedObject<'a>], before: &Store<'a>) {
+    for result in results.iter_mut().filter(|result| result.is_shoot()) {
+        let manifest = result.request.manifest;
+        let Some(export) = before.export(result.request.id) else { continue };
+        if !has_readable_spec(manifest) || !has_readable_spec(export) {
+            continue;
+        }
+        let kept = KeptFields::for_object(manifest, before.sources);
+        let previous = before.get(result.request.id).and_then(|stored| stored.last_applied);
+        for edit in
+            list_controller_edits(manifest.cursor(), export.cursor(), before.sources.deployment())
+        {
+            let read = |shoot: &DecodedObject<'_>| {
+                let tree = &shoot.document.tree;
+                edit.path.find_node(tree, shoot.object.node).map(|node| tree.to_json(node))
+            };
+            let is_edited = previous.is_some_and(|previous| read(previous) != read(manifest));
+            let is_ignored =
+                edit.is_seed() && !manifest.release().has(Behavior::RejectedSeedNameUpdate);
+            if is_edited
+                || is_ignored
+                || kept.contains(edit.path.steps())
+                || manifest.unread.hides(&edit.path)
+            {
+                continue;
+            }
+            let help = drifted_fields::report(manifest, &edit, &mut result.findings);
+            for finding in result.findings.iter_mut().filter(|finding| is_rejection(finding)) {
+                let field = finding.field.strip_prefix(&manifest.object.prefix).unwrap_or_default();
+                if edit.list_paths().any(|path| field.below(path).is_some()) {
+                    finding.help.clone_from(&help);
+                }
+            }
+        }
+    }
 }
 
 /// Warns about changed Shoots that pin a version which maintenance has probably replaced by now.

@@ -41,7 +41,12 @@ impl Store<'_> {
             let content = updated.content();
             let manifest = content.cursor();
             let deployment = self.sources.deployment();
-            overlay.extend(plan_cleanup(manifest, &Shoot::read(manifest), deployment, None));
+            overlay.extend(plan_cleanup(
+                manifest,
+                &Shoot::read(manifest),
+                deployment,
+                stored.base.find_binding_successor(),
+            ));
             updated.overlay = Some(Arc::new(overlay));
             requests.push(MergedRequest::new(id, updated, Some(stored.content())));
         });

@@ -23,6 +23,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
 use crate::base::yaml::{self, YamlDocument};
+use crate::gardener::apply::controller_edits::list_controller_edits;
 use crate::gardener::apply::{LAST_APPLIED, ObjectForms, PendingEdits, find_pending_edits};
 
 /// The exported objects that lack edits of the base.
@@ -174,7 +175,10 @@ fn compare_with_base(
         base: base.cursor(),
         changed: if change.is_changed { change.new.map(DecodedObject::cursor) } else { None },
     };
-    let mut edits = find_pending_edits(forms, export.object.kind == ObjectKind::Shoot);
+    let is_shoot = export.object.kind == ObjectKind::Shoot;
+    let drifted =
+        is_shoot.then(|| list_controller_edits(forms.base, forms.stored, sources.deployment()));
+    let mut edits = find_pending_edits(forms, is_shoot, &drifted.unwrap_or_default());
     let kept = KeptFields::for_object(base, sources);
     edits.overlay.retain(|path| !kept.contains(path));
     edits.unattributed.retain(|path| !kept.contains(path.steps()));

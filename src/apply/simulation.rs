@@ -222,6 +222,7 @@ fn report_drift<'a>(
 ) -> drift::DriftedVersions {
     let settled = drift::reapply_shoots(objects, after);
     let mut drifted_versions = drift::report_version_changes(objects, before, &settled);
+    drift::report_controller_edits(objects, before);
     drift::report_likely_drift(objects, before, &mut drifted_versions);
     drifted_versions
 }

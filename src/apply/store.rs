@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde_json::Value as Json;
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::analysis::resolution::references::refers_to_profile;
 use crate::apply::admission::{admit_requests, is_rejection};
 use crate::apply::kept::KeptFields;
@@ -58,7 +58,7 @@ pub struct Store<'a> {
     /// Whether a Shoot counts as a user of the version that it is only assumed to run.
     pub(super) trusts_assumed_versions: bool,
     /// The Projects in the input, which are read but not applied.
-    projects: Arc<ProjectNames<'a>>,
+    projects: Arc<ProjectFacts<'a>>,
     objects: Vec<Option<StoredObject<'a>>>,
     /// The pruned NamespacedCloudProfiles. A finalizer keeps each until its Shoots have left.
     pub(super) terminating: Vec<StoredObject<'a>>,
@@ -83,7 +83,7 @@ impl<'a> Store<'a> {
 
     /// Lets admission see the Projects in `landscapes`.
     pub(crate) fn with_projects(mut self, landscapes: &[&'a Landscape<'a>]) -> Self {
-        self.projects = Arc::new(ProjectNames::new(landscapes));
+        self.projects = Arc::new(ProjectFacts::new(landscapes));
         self
     }
 

@@ -191,6 +191,22 @@ pub(crate) fn insert_entry_after(
     })
 }
 
+/// Puts an entry with a value in flow style in the place of the entry `old`.
+pub(crate) fn replace_field(
+    tree: &Tree<'_>,
+    text: &str,
+    map: NodeId,
+    old: &str,
+    (name, value): (&str, Json),
+) -> Option<Edit> {
+    SourceLayout::for_collection(tree, text, map).set_entry(
+        map,
+        name,
+        Fragment::Flow(value),
+        (old, true),
+    )
+}
+
 /// Sets a key of a map to a value in flow style. A new key follows `beside`, if the map has that.
 pub(crate) fn set_value(
     tree: &Tree<'_>,

@@ -34,7 +34,7 @@ pub(crate) use fields::{find_owner, remove_enclosing_item, remove_field};
 pub(crate) use fill::fill;
 pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
 pub(crate) use imitation::{ImitatedItem, build_plain};
-pub(crate) use insert::{insert_entry_after, prepend_entries, set_value};
+pub(crate) use insert::{insert_entry_after, prepend_entries, replace_field, set_value};
 pub(crate) use kept_comments::ItemMerge;
 pub(crate) use layout::SourceLayout;
 pub(crate) use object::{ObjectEditor, finish_all};

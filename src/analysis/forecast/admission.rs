@@ -75,7 +75,12 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         let old = with_versions(self.subject.shoot, &window.cluster);
         let new = with_versions(self.subject.shoot, &window.cluster.after(&window.plan));
         let mut cleanup = FieldOverlay::default();
-        cleanup.extend(plan_cleanup(item.cursor(), &new, &forecaster.deployment, None));
+        cleanup.extend(plan_cleanup(
+            item.cursor(),
+            &new,
+            &forecaster.deployment,
+            item.find_binding_successor(),
+        ));
         let cleaned = (!cleanup.is_empty())
             .then(|| cleanup.apply_to(item.document, item.text, item.object.node));
         let manifest = cleaned
@@ -162,6 +167,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             previous: PreviousShoot::Replaced(previous),
             is_create: false,
             project: None,
+            quota: None,
             extension,
             gates: Gates::default(),
             preview: forecaster.catalog.matcher.preview(),

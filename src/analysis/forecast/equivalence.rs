@@ -2,6 +2,7 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::gardener::shoot::validation::BindingSuccessor;
 use Ignored::{Below, Value};
 
 /// The fields whose values often differ between Shoots, and decide nothing that depends on the
@@ -78,6 +79,7 @@ enum Ignored {
 pub(crate) fn equivalence_key(shoot: &DecodedObject<'_>) -> Vec<u8> {
     let mut key = Vec::with_capacity(1024);
     encode_value(&shoot.document.tree, shoot.object.node, IGNORED_VALUES, &mut key);
+    key.push(matches!(shoot.find_binding_successor(), BindingSuccessor::Impossible).into());
     key
 }
 

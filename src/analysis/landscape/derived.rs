@@ -47,7 +47,7 @@ impl<'t> DecodedObject<'t> {
             refused: self.refused.clone(),
             unread: self.unread.clone(),
             patch: None,
-            reused_binding: self.reused_binding.clone(),
+            binding_successor: self.binding_successor.clone(),
             subject: self.subject.clone(),
             sizes: OnceLock::new(),
             ..*self

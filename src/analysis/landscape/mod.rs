@@ -54,6 +54,7 @@ use crate::gardener::hardware::HardwareIndex;
 use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
 use crate::gardener::shoot::unmanaged::read_shoot;
+use crate::gardener::shoot::validation::BindingSuccessor;
 
 pub(crate) use templates::UnrenderedTemplate;
 
@@ -112,9 +113,8 @@ pub struct DecodedObject<'t> {
     pub body: ObjectSpec<'t>,
     /// Set if the object is a Kustomize patch.
     pub patch: Option<PatchEvidence>,
-    /// The existing CredentialsBinding that can replace a Shoot's SecretBinding. Set by
-    /// `link_reused_bindings`.
-    pub(crate) reused_binding: OnceLock<Arc<String>>,
+    /// Set by `link_binding_successors`, unless maintenance creates a CredentialsBinding.
+    pub(crate) binding_successor: OnceLock<Arc<BindingSuccessor>>,
     subject: OnceLock<Arc<Subject>>,
     sizes: OnceLock<Box<ObjectSizes>>,
 }
@@ -717,7 +717,7 @@ fn decode_object<'t>(
         unread,
         body,
         patch,
-        reused_binding: OnceLock::new(),
+        binding_successor: OnceLock::new(),
         subject: OnceLock::new(),
         sizes: OnceLock::new(),
     }

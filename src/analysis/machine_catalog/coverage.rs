@@ -58,6 +58,8 @@ pub(crate) struct CatalogCoverage {
     pub is_uncertain: bool,
     /// The profiles in the input with unreadable [`VERIFIED_FIELDS`].
     unreadable: BTreeSet<String>,
+    /// Each machine type with its profile. Landscapes can share them.
+    counted: BTreeSet<(String, String)>,
     verified: usize,
     unverified: usize,
     /// For each field or capability, the number of listed types for which the catalogs lack it.
@@ -144,7 +146,9 @@ impl CatalogCoverage {
             for machine_type in
                 profile.machine_types.iter().filter(|machine| *machine.usable != Some(false))
             {
-                self.add_machine_type(machine_type, root, &index);
+                if self.counted.insert((item.object.qualified(), (*machine_type.name).to_owned())) {
+                    self.add_machine_type(machine_type, root, &index);
+                }
             }
         }
     }

@@ -12,6 +12,7 @@ pub(crate) mod maintenance;
 pub(crate) mod rejections;
 pub(crate) mod replaced_flavors;
 pub(crate) mod suggestion;
+pub(crate) mod values;
 pub(crate) mod variants;
 
 use std::borrow::Cow;

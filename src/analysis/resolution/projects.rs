@@ -1,17 +1,25 @@
-//! Finds the name of the project that owns a namespace.
+//! Finds the name of the project that owns a namespace, and the Quotas of its bindings.
 
 use std::collections::HashMap;
 
 use crate::analysis::landscape::{Landscape, ParsedFile};
-use crate::analysis::neighbors::object::{InputObject, PROJECT, SHOOT, list_objects, literal};
+use crate::analysis::neighbors::object::{
+    CREDENTIALS_BINDING, InputObject, PROJECT, SECRET_BINDING, SHOOT, list_objects, literal,
+};
+use crate::analysis::neighbors::references::ShootReference;
 
 const PROJECT_LABEL: &str = "project.gardener.cloud/name";
 
-/// The names of the projects that the input shows, by namespace.
+/// What the input shows about projects.
 #[derive(Debug, Default)]
-pub(crate) struct ProjectNames<'a>(HashMap<&'a str, &'a str>);
+pub(crate) struct ProjectFacts<'a> {
+    /// By namespace.
+    names: HashMap<&'a str, &'a str>,
+    /// The first Quota of each binding, by kind, namespace and name.
+    quotas: HashMap<[&'a str; 3], Option<&'a str>>,
+}
 
-impl<'a> ProjectNames<'a> {
+impl<'a> ProjectFacts<'a> {
     pub(crate) fn new(landscapes: &[&'a Landscape<'a>]) -> Self {
         let files = landscapes.iter().flat_map(|landscape| landscape.files());
         Self::from_files(files.copied())
@@ -19,18 +27,38 @@ impl<'a> ProjectNames<'a> {
 
     /// If a namespace has several names, the shortest is kept: it rejects the fewest Shoots.
     pub(crate) fn from_files(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
-        let mut names = HashMap::new();
-        for (namespace, name) in files.flat_map(list_objects).filter_map(read_project) {
-            let kept = names.entry(namespace).or_insert(name);
-            if name.len() < kept.len() {
-                *kept = name;
+        let mut facts = Self::default();
+        for object in files.flat_map(list_objects) {
+            if let Some((namespace, name)) = read_project(object) {
+                let kept = facts.names.entry(namespace).or_insert(name);
+                if name.len() < kept.len() {
+                    *kept = name;
+                }
+            }
+            if object.is_neighbor && [CREDENTIALS_BINDING, SECRET_BINDING].contains(&object.kind) {
+                let quota = object.read_quotas().and_then(|quotas| Some(quotas.first()?.name));
+                let kept = facts
+                    .quotas
+                    .entry([object.kind, object.namespace, object.name])
+                    .or_insert(quota);
+                // Bindings of one name may belong to different gardens.
+                *kept = kept.and(quota);
             }
         }
-        Self(names)
+        facts
     }
 
     pub(crate) fn find(&self, namespace: &str) -> Option<&'a str> {
-        self.0.get(namespace).copied()
+        self.names.get(namespace).copied()
+    }
+
+    /// Returns the name of a Quota that the binding of a Shoot lists.
+    pub(crate) fn find_quota(&self, shoot: InputObject<'a>) -> Option<&'a str> {
+        let references = [ShootReference::SECRET_BINDING, ShootReference::CREDENTIALS_BINDING];
+        references.iter().filter(|_| !self.quotas.is_empty()).find_map(|reference| {
+            let name = literal(shoot.get(reference.path))?;
+            *self.quotas.get(&[reference.kinds.first()?, shoot.namespace, name])?
+        })
     }
 }
 

@@ -40,13 +40,12 @@ impl SourceMap<'_> {
         let found = self.find_origin(finding);
         let origin = found.map(|origin| origin.place);
         let effort = Effort::for_finding(finding);
-        let replaced = self.find_replaced_entry(finding);
+        let replaced = self.explain_replaced_entry(finding);
         for label in &mut finding.related {
             let name = self.sources.get(label.place.file).slice(label.place.span);
             let origin = self.find_place_origin(label.place, name, effort);
             label.place = origin.map_or(label.place, |origin| origin.place);
         }
-        finding.related.extend(replaced);
         if let Some(cause) = &mut finding.cause {
             let origin = self.find_place_origin(cause.place, cause.field.last_name(), effort);
             cause.place = origin.map_or(cause.place, |origin| origin.place);
@@ -59,6 +58,7 @@ impl SourceMap<'_> {
             .explain_quotes(finding, origin, effort)
             .or_else(|| explain_empty_data(finding, origin, template, self.sources))
             .or_else(|| self.explain_replaced_list(finding, origin?))
+            .or(replaced)
         {
             finding.help = Some(help);
             finding.fix = None;

@@ -2,9 +2,10 @@
 
 use super::SourceMap;
 use super::quoting::QUOTES;
+use super::rendered_value::find_scalar_value;
 use crate::analysis::messages::quoted;
 use crate::analysis::probes::texts::{DataText, ParsedData};
-use crate::base::finding::{Finding, Label};
+use crate::base::finding::Finding;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileChange, Place};
@@ -35,22 +36,29 @@ impl SourceMap<'_> {
         ))
     }
 
-    /// Labels the list with which Helm values replace an entry that has the value of a finding.
-    pub(super) fn find_replaced_entry(&self, finding: &Finding) -> Option<Label> {
+    /// Returns the help for a finding about a value that only a list has which other Helm values replace.
+    pub(super) fn explain_replaced_entry(&self, finding: &Finding) -> Option<String> {
         // The finding about a removal has the entry as a location in the base.
         let removed =
             finding.related.first().map(|label| label.place).filter(|place| {
                 self.sources.change_of(place.file).is_some_and(FileChange::is_in_base)
             });
-        let removed = removed.map(|place| self.sources.get(place.file).slice(place.span));
+        let removed = removed.map(|place| {
+            let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
+            self.sources.get(place.file).slice(value.unwrap_or(place.span))
+        });
         let value = removed.map(|text| text.trim_matches(QUOTES)).or(finding.value.as_deref());
         let value = value.filter(|value| !value.is_empty())?;
         let places = finding.related.iter().map(|label| label.place).chain([finding.place]);
         let mut renderings = places.flat_map(|place| self.sources.list_renderings(place.file));
-        renderings.find_map(|(_, rendering)| self.find_replacing_list(rendering, value))
+        let reason =
+            renderings.find_map(|(_, rendering)| self.describe_replacement(rendering, value))?;
+        Some(
+            finding.help.iter().fold(reason, |reason, help| format!("{reason}. Otherwise: {help}")),
+        )
     }
 
-    fn find_replacing_list(&self, rendering: &Rendering, value: &str) -> Option<Label> {
+    fn describe_replacement(&self, rendering: &Rendering, value: &str) -> Option<String> {
         let sources = self.sources;
         let mut output = rendering.output.iter().map(|file| sources.get(*file).text());
         if rendering.data.len() < 2 || !rendering.is_helm || output.any(|text| text.contains(value))
@@ -69,12 +77,12 @@ impl SourceMap<'_> {
                 if let Some(place) =
                     others.find_map(|other| find_list_without(other, lost, &path, value))
                 {
-                    let text = format!(
-                        "Helm replaces the list of {} with this one, and does not merge them; repeat the entry for {} here",
+                    return Some(format!(
+                        "Helm replaces the list of {} with that at {}, and does not merge them; to keep {}, repeat its entry there",
                         sources.get(lost.data.file).name(),
+                        sources.place_of(place),
                         quoted(value)
-                    );
-                    return Some(Label { place, text });
+                    ));
                 }
             }
         }

@@ -59,6 +59,10 @@ pub enum Behavior {
     AddableSeedSelector,
     MutableExposureClass,
     MutableEncryptionProvider,
+    ShortEventTtl,
+    CappedEventTtl,
+    RejectedSeedNameUpdate,
+    UncappedEventTtl,
 }
 
 /// The newest release whose responses were recorded.
@@ -114,6 +118,8 @@ pub const CHANGES: &[ReleaseChange] = &[
         "Kubernetes 1.35 forbids `addons` and three other deprecated fields.")),
     row(136, Introduces(AddableSeedSelector,
         "`seedSelector` may be added to a scheduled Shoot.")),
+    row(136, Introduces(ShortEventTtl,
+        "A new or changed `eventTTL` may be at most 24 hours, instead of 7 days.")),
     row(136, AddsField(SHOOT, "spec.kubernetes.kubeAPIServer.encryptionConfig.provider")),
     row(136, AddsField(SHOOT, "spec.provider.workers[].controlPlane.exposure")),
     row(136, AddsField(SHOOT, "status.credentials.encryptionAtRest.provider")),
@@ -157,10 +163,14 @@ pub const CHANGES: &[ReleaseChange] = &[
     row(142, RemovesField(SHOOT, "spec.kubernetes.kubeAPIServer.oidcConfig", Some(32))),
     row(142, NotSimulated(
         "The rules for the pools of self-hosted Shoots change.")),
+    row(143, Introduces(CappedEventTtl,
+        "An update lowers a longer `eventTTL` to 24 hours.")),
     row(143, AddsField(SHOOT, "spec.kubernetes.kubelet.singleProcessOOMKill")),
     row(143, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.singleProcessOOMKill")),
     row(144, Introduces(MutableEncryptionProvider,
         "The encryption provider of an existing Shoot may change.")),
+    row(144, Introduces(RejectedSeedNameUpdate,
+        "An update with another `seedName` is rejected. Before, the API server ignored that field.")),
     row(145, SupportsKubernetes(32, 36)),
     row(145, Introduces(MachineTypeOverride,
         "A NamespacedCloudProfile may replace a machine type of its parent.")),
@@ -170,6 +180,8 @@ pub const CHANGES: &[ReleaseChange] = &[
         "Capabilities may be removed if NamespacedCloudProfiles use only `architecture`.")),
     row(147, Introduces(ReservedCapabilityPrefix,
         "Capability names must not start with `gardener-`.")),
+    row(147, Introduces(UncappedEventTtl,
+        "An update with an `eventTTL` of more than 24 hours is rejected.")),
     row(147, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.autoscaling")),
     row(147, AddsField(SHOOT, "spec.provider.workers[].machineControllerManager.machinePreserveTimeout")),
     row(147, AddsField(SHOOT, "spec.provider.workers[].machineControllerManager.autoPreserveFailedMachineMax")),

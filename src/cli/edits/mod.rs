@@ -86,6 +86,8 @@ pub(super) fn focus_inputs(
 #[derive(PartialEq)]
 enum WarningLine {
     Message(String),
+    /// It counts the Shoots of one landscape, so an equal line of another is no repetition.
+    Count(String),
     /// What `check` would say. Its counts are those of one landscape.
     Verdict(String),
     /// Indented below the previous message.
@@ -153,6 +155,11 @@ impl PendingEdits {
 
     pub(crate) fn warn(&mut self, message: String) {
         self.warnings.push(WarningLine::Message(message));
+    }
+
+    /// Adds a warning that counts Shoots.
+    pub(crate) fn warn_with_count(&mut self, message: String) {
+        self.warnings.push(WarningLine::Count(message));
     }
 
     /// Adds a line below the previous warning.
@@ -492,7 +499,10 @@ fn print_summary(edits: &FileEdits, io: &mut Io<'_>) {
 fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'_>) {
     drop(io.stdout.flush());
     plans.iter().for_each(|(_, edits)| drop(io.stderr.write_all(edits.epilogue.as_bytes())));
-    let are_equal = plans.iter().all(|(_, edits)| edits.warnings == plans[0].1.warnings);
+    let has_count = plans[0].1.warnings.iter().any(|line| matches!(line, WarningLine::Count(_)));
+    let is_repetition =
+        |(_, edits): &LandscapeEdits<'_>| !has_count && edits.warnings == plans[0].1.warnings;
+    let are_equal = plans[1..].iter().all(is_repetition);
     for (loaded, edits) in plans.iter().take(if are_equal { 1 } else { plans.len() }) {
         let prefix = match loaded.landscape() {
             Some(name) if !are_equal => format!("landscape `{name}`: "),
@@ -500,7 +510,9 @@ fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'
         };
         for warning in &edits.warnings {
             match warning {
-                WarningLine::Message(message) => io.complain(&format!("{prefix}{message}")),
+                WarningLine::Message(message) | WarningLine::Count(message) => {
+                    io.complain(&format!("{prefix}{message}"))
+                }
                 WarningLine::Verdict(verdict) if are_equal && plans.len() > 1 => {
                     io.complain(&format!("in each of {} landscapes: {verdict}", plans.len()));
                 }

@@ -10,8 +10,7 @@ use crate::analysis::source_map::{SourceFix, SourceMap};
 use crate::base::finding::Finding;
 use crate::base::source::FileId;
 use crate::edit::{FileTexts, find_dropped_comments, first_difference};
-use crate::host::CliError;
-use crate::host::Io;
+use crate::host::{CliError, Io};
 use crate::input::runner::LoadedInputs;
 use crate::linter::lint::{LintOutcome, SearchBudget};
 use crate::ops::lint::fix::{FixJob, FixResult, is_drift, list_aliased_drifts, try_fixes};
@@ -234,8 +233,11 @@ fn trace_fixes(outcome: &LintOutcome, loaded: &LoadedInputs<'_>) -> Vec<(Finding
     let map = SourceMap::new(&loaded.sources);
     let is_rendered =
         |finding: &&Finding| loaded.sources.list_renderings(finding.place.file).next().is_some();
+    // A running version may also be written as an override, and so has no fixed place.
+    let is_version =
+        |finding: &Finding| is_drift(finding) && finding.field.last_name() == "version";
     let fixable =
-        outcome.findings.iter().filter(|finding| finding.fix.is_some() && !is_drift(finding));
+        outcome.findings.iter().filter(|finding| finding.fix.is_some() && !is_version(finding));
     let trace = |mut finding: Finding| map.trace_fix(&mut finding).map(|fix| (finding, fix));
     fixable.filter(is_rendered).cloned().filter_map(trace).collect()
 }

@@ -24,6 +24,7 @@ use super::{
     neighbors,
 };
 use crate::analysis::Snapshot;
+use crate::analysis::binding_successors::link_binding_successors;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
@@ -100,6 +101,7 @@ pub(super) fn analyze_pairs<'a>(
 
     let mut snapshots = Revisions::new(old, new)
         .map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
+    snapshots.iter().for_each(link_binding_successors);
     snapshots.new.dropped = find_dropped_overrides(pairs, exports, settings.now);
     let removed = pairs.iter().filter(|pair| pair.new.is_none()).filter_map(|pair| pair.old);
     let undeleted_shoots =
@@ -137,7 +139,7 @@ pub(super) fn analyze_pairs<'a>(
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
     nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
-    add_hazards(&planned, compared, &nodes, &rejected, &mut objects);
+    add_hazards(&planned, compared, &nodes, &rejected, sources.deployment(), &mut objects);
     nodes.mark_explained(&mut objects, after);
     recreated.add_edits(&mut objects, settings);
     added_profiles::list_extensions(&mut objects, compared);

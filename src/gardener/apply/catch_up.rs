@@ -7,6 +7,7 @@ use std::collections::HashMap;
 
 use serde_json::Value as Json;
 
+use super::controller_edits::ControllerEdit;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::duration::Duration;
 use crate::base::model::path::{FieldPath, Path};
@@ -45,14 +46,21 @@ pub(crate) struct PendingEdits {
     pub unattributed: Vec<FieldPath>,
 }
 
-/// Compares an exported object with its manifest in the base.
-pub(crate) fn find_pending_edits(object: ObjectForms<'_>, is_shoot: bool) -> PendingEdits {
+/// Compares an exported object with its manifest in the base. The `drifted` fields stay as exported.
+pub(crate) fn find_pending_edits(
+    object: ObjectForms<'_>,
+    is_shoot: bool,
+    drifted: &[ControllerEdit],
+) -> PendingEdits {
+    let drifted: Vec<_> =
+        drifted.iter().flat_map(ControllerEdit::list_paths).map(FieldPath::pattern).collect();
     let owners = FieldOwners::for_spec(object.stored);
     let knows_writers = owners.includes_deployer() || object.recorded.is_some();
     let find = |only_untouched| {
         let mut finder = EditFinder {
             is_shoot,
             only_untouched,
+            drifted: &drifted,
             may_hide_drift: is_shoot && object.changed.is_some() && !knows_writers,
             edits: PendingEdits::default(),
         };
@@ -95,7 +103,9 @@ impl ObjectForms<'_> {
     }
 }
 
-struct EditFinder {
+struct EditFinder<'d> {
+    /// The patterns of the fields that Gardener has changed.
+    drifted: &'d [FieldPath],
     is_shoot: bool,
     /// Whether the values that the change edits stay as exported.
     only_untouched: bool,
@@ -104,7 +114,7 @@ struct EditFinder {
     edits: PendingEdits,
 }
 
-impl EditFinder {
+impl EditFinder<'_> {
     fn compare_fields(
         &mut self,
         map: ObjectForms<'_>,
@@ -119,6 +129,7 @@ impl EditFinder {
             let value = map.field(name);
             if !value.base.is_set()
                 && !self.skips(value)
+                && !self.has_drifted(&path.field(name))
                 && value
                     .recorded
                     .map_or_else(|| owners.field(name).is_deployed_field(), Cursor::is_set)
@@ -147,7 +158,11 @@ impl EditFinder {
                 self.compare_fields(value, &owners, &path, merges_lists && !is_opaque(name));
             } else if self.is_shoot && merges_lists && name == "version" {
                 self.compare_versions(map, &path);
-            } else if !self.skips(value) && !owners.is_foreign() && !is_dropped(value, &owners) {
+            } else if !self.skips(value)
+                && !self.has_drifted(&path)
+                && !owners.is_foreign()
+                && !is_dropped(value, &owners)
+            {
                 let is_extended = EXTENDED_LISTS.contains(&name);
                 if !is_stored_form(&to_json(value.stored), &to_json(value.base), is_extended) {
                     self.record_unattributed(&path);
@@ -223,6 +238,13 @@ impl EditFinder {
                 length += 1;
             }
         }
+    }
+
+    /// Whether Gardener has changed a value, or something inside it.
+    fn has_drifted(&self, path: &Path<'_>) -> bool {
+        let is_inside =
+            |field: &FieldPath| field.below(&FieldPath::from(*path).pattern()).is_some();
+        self.drifted.iter().any(is_inside)
     }
 
     fn skips(&self, value: ObjectForms<'_>) -> bool {

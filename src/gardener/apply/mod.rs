@@ -2,6 +2,7 @@
 
 mod catch_up;
 mod conflicts;
+pub(crate) mod controller_edits;
 mod defaults;
 mod merge;
 mod overlay;

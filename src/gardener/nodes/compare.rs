@@ -8,10 +8,10 @@ use super::change::{
 };
 use super::operations::RequestedOperations;
 use super::range::NodeRange;
-use super::state::PoolState;
-use super::state::{PoolView, ShootState};
+use super::state::{PoolState, PoolView, ShootState};
 use super::triggers::PoolPair;
 use crate::base::model::shoot::UpdateStrategy;
+use crate::base::pairing::number_repeats;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
 use crate::gardener::provider;
@@ -122,22 +122,21 @@ fn list_pools<'s, 'a>(shoot: &'s ShootState<'a>) -> Vec<PoolView<'s, 'a>> {
 
 type ZoneSizes<'s, 'a> = &'s [(&'a str, NodeRange)];
 
+/// A pool can list a zone twice, and then has two machine deployments in it.
 fn compare_zones(before: ZoneSizes<'_, '_>, after: ZoneSizes<'_, '_>) -> Vec<ZoneChange> {
-    let mut sizes: HashMap<&str, NodeRange> = after.iter().copied().collect();
+    let before = number_repeats(before.iter().copied());
+    let after = number_repeats(after.iter().copied());
+    let mut sizes: HashMap<_, NodeRange> = after.iter().copied().collect();
     let mut zones: Vec<ZoneChange> = before
         .iter()
-        .map(|(name, size)| ZoneChange {
-            name: (*name).to_owned(),
+        .map(|(zone, size)| ZoneChange {
+            name: zone.0.to_owned(),
             before: Some(*size),
-            after: sizes.remove(name),
+            after: sizes.remove(zone),
         })
         .collect();
-    zones.extend(after.iter().filter_map(|(name, _)| {
-        Some(ZoneChange {
-            name: (*name).to_owned(),
-            before: None,
-            after: Some(sizes.remove(name)?),
-        })
+    zones.extend(after.iter().filter_map(|(zone, _)| {
+        Some(ZoneChange { name: zone.0.to_owned(), before: None, after: Some(sizes.remove(zone)?) })
     }));
     zones
 }

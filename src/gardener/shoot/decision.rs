@@ -57,6 +57,8 @@ pub(crate) struct AdmissionRequest<'r, 'o, 'a> {
     pub is_create: bool,
     /// The name of the Project that owns the Shoot's namespace, if it is known.
     pub project: Option<&'r str>,
+    /// The name of a Quota that the Shoot's binding lists, if that is known.
+    pub quota: Option<&'r str>,
     pub extension: ExtensionInputs<'r, 'o, 'a>,
     pub gates: Gates,
     pub preview: Preview,
@@ -138,6 +140,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     };
     let environment = ShootEnvironment {
         project: request.project,
+        quota: request.quota,
         preview: request.preview,
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),

@@ -14,7 +14,7 @@ use super::{BatchResult, Conditions, DecisionLookup, LintOutcome, SearchBudget, 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 
@@ -24,7 +24,7 @@ pub(super) struct Pipeline<'p, 'a> {
     /// The objects that the input updates.
     pub old: &'a Landscape<'a>,
     pub pairs: &'p StoredObjects<'a>,
-    pub projects: &'p ProjectNames<'p>,
+    pub projects: &'p ProjectFacts<'p>,
     pub decisions: Option<DecisionLookup<'p>>,
     pub settings: &'p Settings,
     pub progress: Option<&'p dyn Fn(usize, usize)>,

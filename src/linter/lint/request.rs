@@ -10,7 +10,7 @@ use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::analysis::neighbors::Neighbors;
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
@@ -18,6 +18,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::rules::design::catalog_mismatch;
+use crate::linter::rules::schema::unknown_group;
 use crate::linter::rules::shoot::name_too_long::is_refuted_by_export;
 
 /// The files to lint, by role.
@@ -35,7 +36,7 @@ pub(crate) struct LintRequest<'a> {
     /// What Shoots are checked against, if that is more than the files above.
     pub neighbors: Option<&'a Neighbors<'a>>,
     /// The names of the projects, if other files show more of them.
-    pub projects: Option<&'a ProjectNames<'a>>,
+    pub projects: Option<&'a ProjectFacts<'a>>,
     /// Records what the machine catalogs verify.
     pub coverage: Option<&'a CoverageRecorder>,
     /// A library user's callback, which is periodically called with the number of validated objects
@@ -206,7 +207,7 @@ impl<'a> LintRequest<'a> {
             coverage.record(&snapshot, &settings.choice, catalog_mismatch::RULE.name);
         }
         let snapshot_projects =
-            LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
+            LazyCell::new(|| ProjectFacts::new(&[snapshot.input, snapshot.context]));
         let projects = self.projects.unwrap_or_else(|| &snapshot_projects);
 
         let update = LintedUpdate {
@@ -229,6 +230,10 @@ impl<'a> LintRequest<'a> {
     }
 
     fn check_neighbors(self, input: &Landscape<'_>, findings: &mut Vec<Finding>) {
+        unknown_group::remove_defined_kinds(
+            findings,
+            self.input.iter().chain(self.context).copied(),
+        );
         if let Some(neighbors) = self.neighbors {
             return self.check_against(neighbors, input, findings);
         }
@@ -275,7 +280,7 @@ pub(crate) fn lint_snapshot(
         snapshot,
         old: Landscape::empty(),
         pairs: &StoredObjects::default(),
-        projects: &ProjectNames::new(&[snapshot.input, snapshot.context]),
+        projects: &ProjectFacts::new(&[snapshot.input, snapshot.context]),
         decisions: None,
         settings,
         progress: None,

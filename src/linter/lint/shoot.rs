@@ -14,7 +14,7 @@ use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, MissingParent, SHOOT_RELEVANT_FIELDS,
 };
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
@@ -42,7 +42,7 @@ pub(super) struct ShootLintContext<'a> {
     pub(super) maintenance: &'a BTreeMap<usize, PlanCache<'a>>,
     pub(super) image_lookups: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
     pub(super) ambiguities: &'a ProfileAmbiguities<'a>,
-    pub(super) projects: &'a ProjectNames<'a>,
+    pub(super) projects: &'a ProjectFacts<'a>,
     /// Whether an unreadable document may contain a profile.
     pub(super) hides_profiles: bool,
 }
@@ -214,6 +214,7 @@ pub(super) fn lint_shoot<'a>(
         previous,
         is_create: create,
         project: profiles.projects.find(*item.object.meta.namespace),
+        quota: profiles.projects.find_quota(item.into()),
         extension,
         gates: settings.gates,
         deployment,

@@ -12,7 +12,7 @@ use super::{
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::StoredObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
@@ -34,7 +34,7 @@ pub(crate) fn validate_objects<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
-    projects: &ProjectNames<'_>,
+    projects: &ProjectFacts<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
     check_snapshot(snapshot, stored, pairs, projects, None, settings, None).findings
@@ -44,7 +44,7 @@ pub(super) fn check_snapshot<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
-    projects: &ProjectNames<'_>,
+    projects: &ProjectFacts<'_>,
     decisions: Option<DecisionLookup<'_>>,
     settings: &Settings,
     progress: Option<&dyn Fn(usize, usize)>,
@@ -111,7 +111,7 @@ struct ObjectLinter<'r, 'a> {
     snapshot: &'r Snapshot<'a>,
     pairs: &'r StoredObjects<'a>,
     profiles: &'r ShootProfiles<'a>,
-    projects: &'r ProjectNames<'r>,
+    projects: &'r ProjectFacts<'r>,
     dependents: &'r ShootsByProfile<'r>,
     conflicts: &'r UpdateConflicts<'r>,
     patches: &'r ShootPatches<'r>,

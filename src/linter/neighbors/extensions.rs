@@ -1,19 +1,23 @@
 //! Every extension type of a Shoot needs a ControllerRegistration.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
 
 use super::NeighborCheck;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{quoted, suggest_alternatives};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::{
-    CONTROLLER_REGISTRATION, InputObject, SHOOT, has_placeholder,
+    CONTROLLER_REGISTRATION, InputObject, SHOOT, has_placeholder, literal,
 };
 use crate::analysis::neighbors::references::{
     ExtensionType, INFRASTRUCTURE, NETWORK, OPERATING_SYSTEM, is_registration,
     list_registered_types, list_required_types,
 };
 use crate::base::finding::Finding;
+use crate::base::model::path::FieldPath;
 use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::design::unregistered_image;
 use crate::linter::rules::shoot::unregistered_type::RULE;
 
 /// Lists the registered types, if the list can be taken as complete. Only an export can be: a
@@ -75,14 +79,7 @@ pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<
     if unknown.is_empty() {
         return;
     }
-    // The API server has accepted the stored Shoots. If one has a type that the export lacks, other
-    // registrations of that kind may be missing too.
-    let stored = neighbors.stored.of_kind(SHOOT).iter().copied();
-    let incomplete: HashSet<&str> = stored
-        .flat_map(list_required_types)
-        .filter(|used| !registered.contains(&used.required))
-        .map(|used| used.required.kind)
-        .collect();
+    let incomplete = list_incomplete_kinds(neighbors, &registered);
     for (item, used) in unknown {
         let ExtensionType { kind, name } = used.required;
         if incomplete.contains(kind) {
@@ -100,4 +97,55 @@ pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<
             .help("use a registered type, or ask the operator to install the extension first");
         RULE.object_reporter(item, out).report(report);
     }
+}
+
+/// The name of an image is the type of its OperatingSystemConfig.
+pub(super) fn check_image_names(
+    check: NeighborCheck<'_, '_>,
+    profiles: &[&DecodedObject<'_>],
+    out: &mut Vec<Finding>,
+) {
+    let Some(types) = list_all_types(check.neighbors) else { return };
+    let systems = types.iter().filter(|known| known.kind == OPERATING_SYSTEM);
+    let known: BTreeSet<&str> = systems.map(|known| known.name).collect();
+    let registered = types.iter().copied().collect();
+    let is_complete = LazyCell::new(|| {
+        !known.is_empty()
+            && !list_incomplete_kinds(check.neighbors, &registered).contains(OPERATING_SYSTEM)
+    });
+    for item in profiles {
+        let names =
+            item.cursor().field("spec").field("machineImages").list(|image| image.field("name"));
+        for (index, field) in names.iter().enumerate() {
+            let Some(name) = literal(*field).filter(|name| !known.contains(name) && *is_complete)
+            else {
+                continue;
+            };
+            let message = format!(
+                "the API server rejects every Shoot with the image {}, because no \
+                 ControllerRegistration has that {OPERATING_SYSTEM} type{}",
+                quoted(name),
+                suggest_alternatives(name, "types", &known)
+            );
+            let path = FieldPath::from("spec.machineImages").index(index).field("name");
+            let report = FindingBuilder::new(field.span(), path, message)
+                .value(name)
+                .help("register the name in the extension of the operating system first");
+            unregistered_image::RULE.object_reporter(item, out).report(report);
+        }
+    }
+}
+
+/// The API server has accepted the stored Shoots. If one has a type that the export lacks, other
+/// registrations of that kind may be missing too.
+fn list_incomplete_kinds<'a>(
+    neighbors: &Neighbors<'a>,
+    registered: &HashSet<ExtensionType<'a>>,
+) -> HashSet<&'a str> {
+    let stored = neighbors.stored.of_kind(SHOOT).iter().copied();
+    stored
+        .flat_map(list_required_types)
+        .filter(|used| !registered.contains(&used.required))
+        .map(|used| used.required.kind)
+        .collect()
 }

@@ -17,7 +17,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
 use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
 use crate::base::source::FileId;
 use crate::linter::rules::{FindingBuilder, Rule};
 
@@ -30,20 +29,20 @@ pub(crate) enum NeighborScope<'a> {
     Change,
 }
 
-/// Checks the Shoots among `objects`, and the manifests that any Shoot refers to.
+/// Checks the `objects`, and the manifests that any Shoot refers to.
 pub(crate) fn check_neighbors<'a>(
     objects: impl Iterator<Item = &'a DecodedObject<'a>>,
     neighbors: &Neighbors<'a>,
     scope: NeighborScope<'_>,
 ) -> Vec<Finding> {
     let is_checked = |item: &&DecodedObject<'_>| {
-        item.object.kind == ObjectKind::Shoot
-            && item.document.readable()
+        item.document.readable()
             && !item.document.incomplete
             && !item.object.meta.is_deleted()
             && !item.source.is_stored()
     };
-    let shoots: Vec<_> = objects.filter(is_checked).collect();
+    let (shoots, profiles): (Vec<_>, Vec<_>) =
+        objects.filter(is_checked).partition(|item| item.is_shoot());
     let check = NeighborCheck { shoots: &shoots, neighbors, scope };
     let mut findings = Vec::new();
     domains::check_domains(check, &mut findings);
@@ -55,6 +54,7 @@ pub(crate) fn check_neighbors<'a>(
     credentials_refs::check_credentials_refs(check, &mut findings);
     unreadable_bindings::check_unreadable_bindings(check, &mut findings);
     extensions::check_extension_types(check, &mut findings);
+    extensions::check_image_names(check, &profiles, &mut findings);
     config_maps::check_config_maps(check, &mut findings);
     generated_names::check_generated_names(check, &mut findings);
     findings

@@ -42,9 +42,8 @@ use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::{DecodedObject, OtherDocument, UnrenderedTemplate};
 use crate::analysis::messages;
 use crate::analysis::uses::in_use::UsageConflict;
-use crate::base::config::ProviderRules;
-use crate::base::config::Settings;
 use crate::base::config::baseline::BaselineEntry;
+use crate::base::config::{ProviderRules, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
@@ -160,6 +159,8 @@ pub enum RuleCheck {
     Provided(fn(&ProviderConfigView<'_>, &mut Reporter<'_>)),
     /// An error that `provider::errors` maps to its rule.
     ProviderError,
+    /// Reported by the checks against objects of other kinds.
+    Neighbors,
     /// A CloudProfile and the stored one that it replaces.
     ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),
     /// A profile update, and the removed entries that are still in use.

@@ -8,7 +8,7 @@ use super::decisions::index_decisions;
 use super::files::ChangeFiles;
 use crate::analysis::landscape::{ParsedFile, parse_files};
 use crate::analysis::neighbors::Neighbors;
-use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::projects::ProjectFacts;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
@@ -43,7 +43,7 @@ pub(super) fn lint_change(
     let edits_parent =
         comparison.objects.iter().any(|object| object.item.object.kind == ObjectKind::CloudProfile);
     let context = select_context(request, files);
-    let projects = ProjectNames::from_files(files.new.iter().chain(&files.context).copied());
+    let projects = ProjectFacts::from_files(files.new.iter().chain(&files.context).copied());
     let lint = LintRequest {
         neighbors: Some(neighbors),
         projects: Some(&projects),

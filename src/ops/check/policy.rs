@@ -5,6 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use crate::analysis::messages::values::format_flow;
 use crate::base::revisions::Revisions;
 use crate::base::secrets::ManifestValue;
 use crate::base::yaml;
@@ -77,9 +78,12 @@ fn compare_settings(path: &str, values: &Revisions<ManifestValue>, changes: &mut
             });
             compare_settings(path, &versions, changes);
         }
-        (Value::Null, _) => changes.push(format!("`{path}`: set to {new}")),
-        (_, Value::Null) => changes.push(format!("`{path}`: removed (was {old})")),
-        _ => changes.push(format!("`{path}`: changed from {old} to {new}")),
+        (Value::Null, _) => changes.push(format!("`{path}`: set to {}", format_flow(&new))),
+        (_, Value::Null) => changes.push(format!("`{path}`: removed (was {})", format_flow(&old))),
+        _ => {
+            let Revisions { old, new } = Revisions::new(&old, &new).map(format_flow);
+            changes.push(format!("`{path}`: changed from {old} to {new}"));
+        }
     }
 }
 
@@ -111,7 +115,7 @@ fn compare_items(path: &str, lists: &Revisions<Vec<ManifestValue>>, changes: &mu
             items
                 .iter()
                 .filter(|item| !others.contains(item))
-                .map(|item| format!("`{path}`: {verb} {item}")),
+                .map(|item| format!("`{path}`: {verb} {}", format_flow(&item.mask()))),
         );
     }
     if changes.len() == count {

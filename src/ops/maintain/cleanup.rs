@@ -160,12 +160,7 @@ fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<Se
     }
     let deployment = item.source.server_settings();
     let mut edits = if has_update(window) {
-        plan_cleanup(
-            manifest,
-            &updated,
-            &deployment,
-            item.reused_binding.get().map(|name| name.as_str()),
-        )
+        plan_cleanup(manifest, &updated, &deployment, item.find_binding_successor())
     } else {
         plan_routine_cleanup(manifest, &updated, &deployment)
     };

@@ -9,6 +9,7 @@ use super::{
     VariantChange, VersionCalendar, build_calendar, profile,
 };
 use crate::analysis::Snapshot;
+use crate::analysis::binding_successors::link_binding_successors;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::merged::visit_merged;
@@ -17,7 +18,6 @@ use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileObjects, SHOOT_RELEVANT_FIELDS,
 };
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
-use crate::analysis::reused_bindings::link_reused_bindings;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::pool::Detach as _;
@@ -69,7 +69,7 @@ pub(crate) fn simulate_shoots<'v, 'a>(
     validated: &ValidatedProfiles<'a>,
     options: ForecastOptions,
 ) -> MaintenanceForecast<'v> {
-    link_reused_bindings(snapshot);
+    link_binding_successors(snapshot);
     let shoots = snapshot.input.items.iter().filter(|item| item.is_shoot());
     let shoots: Vec<_> = shoots.map(|item| (item, snapshot.locate_shoot_profile(item))).collect();
     let results = visit_merged(

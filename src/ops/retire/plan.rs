@@ -10,12 +10,12 @@ use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementState, deprecation};
 use crate::analysis::Manifests;
+use crate::analysis::binding_successors::link_binding_successors;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::parse_files;
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::reused_bindings::link_reused_bindings;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -98,7 +98,7 @@ pub(crate) fn plan_retirements(
         .with_shoot_form(ShootForm::Stored);
     let new_snapshot = new_manifests.snapshot(&validated.files.sources, &settings.provider_rules);
     // A manifest may refer to a profile that its stored Shoot does not use yet.
-    link_reused_bindings(&new_snapshot);
+    link_binding_successors(&new_snapshot);
     let index = snapshot.input.items.iter().position(|old| old.is_same_object(item));
     let new_item = index.and_then(|index| new_snapshot.input.items.get(index));
     let effective = new_item.and_then(|new_item| new_snapshot.profile_for(new_item).ok());

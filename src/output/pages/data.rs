@@ -1,7 +1,7 @@
 //! The JSON embedded in a profile page: table data, display names and deduplicated cell
 //! explanations.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::HashMap;
 
 use serde::Serialize;
 
@@ -16,25 +16,11 @@ use crate::output::StyledText;
 use crate::output::html::{DocumentInterner, InternedDocuments, ValueInterner};
 use crate::output::views::match_::MatchStatus;
 use crate::output::views::match_::explanations::{artifacts_by_region, list_pairs};
-use crate::output::views::table::{Tables, column_names};
+use crate::output::views::table::column_names;
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
 /// quickly.
 const MAX_EXPLAINED_PAIRS: usize = 10_000;
-
-/// The data that `page.js` reads.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-pub(super) struct PageData<'a> {
-    /// The page's tables in the `cpcap table` JSON format. Artifacts are in `reasons` instead.
-    pub tables: Tables<'a>,
-    /// The same tables, with the rows and columns that the page displays.
-    pub displayed: Tables<'a>,
-    /// The values that the filters match against, per table.
-    pub shown: Vec<TableLabels>,
-    /// The cell explanations, by table index.
-    pub reasons: BTreeMap<usize, CellExplanations>,
-}
 
 /// The displayed row and column labels of a table.
 #[derive(Serialize)]
@@ -114,18 +100,55 @@ impl AxisLabels {
     }
 }
 
-fn display_name(name: &str, number: usize) -> String {
+pub(super) fn display_name(name: &str, number: usize) -> String {
     escape_name(&numbered_name(name, number)).into_owned()
+}
+
+/// The machine types of each row and the versions of each column, as indexes in profile order.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub(super) struct TableAxes {
+    rows: Vec<Vec<usize>>,
+    columns: Vec<Vec<usize>>,
+}
+
+impl TableAxes {
+    pub(super) fn new(table: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) -> Self {
+        let mut axes = Self::default();
+        let machines: HashMap<(&str, usize), usize> = matcher
+            .machines()
+            .iter()
+            .enumerate()
+            .map(|(index, machine)| ((*machine.machine_type.name, machine.nth), index))
+            .collect();
+        let versions: HashMap<(&str, &str, usize), usize> = matcher
+            .versions()
+            .iter()
+            .enumerate()
+            .map(|(index, version)| {
+                ((*version.image.name, *version.version.version(), version.nth), index)
+            })
+            .collect();
+        for row in &table.rows {
+            let names = row.names.iter().zip(&row.nth);
+            let indexes = names.filter_map(|(name, nth)| machines.get(&(*name, *nth)).copied());
+            axes.rows.push(indexes.collect());
+        }
+        for column in &table.columns {
+            let names = column.names.iter().zip(&column.nth);
+            let indexes =
+                names.filter_map(|(name, nth)| versions.get(&(column.group, *name, *nth)).copied());
+            axes.columns.push(indexes.collect());
+        }
+        axes
+    }
 }
 
 /// The explanations for a table's cells. Machine types and versions are indexes in profile order.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct CellExplanations {
-    /// The machine types of each row.
-    rows: Vec<Vec<usize>>,
-    /// The versions of each column.
-    columns: Vec<Vec<usize>>,
+    #[serde(flatten)]
+    axes: TableAxes,
     /// The equivalence group of each machine type.
     machine_groups: Vec<usize>,
     /// The equivalence group of each version.
@@ -139,18 +162,12 @@ pub(super) struct CellExplanations {
     unexplained: Option<String>,
     #[serde(flatten)]
     shared: InternedDocuments,
-    /// The regions of the profile.
-    regions: Vec<String>,
-    /// Sets of region indexes that share an artifact.
-    region_sets: Vec<Vec<usize>>,
-    /// The display name of each region set.
+    /// The display name of each set of regions that share an artifact.
     region_names: Vec<String>,
     /// The column headings of the artifact table.
     headings: [&'static str; 2],
     /// The symbol for an available artifact.
     sign: &'static str,
-    /// The indexes of the messages that report a missing artifact.
-    lacking: BTreeSet<usize>,
     /// The distinct lookup outcomes of each version, as alternating results and region sets.
     artifacts: Vec<Vec<Vec<OutcomeElement>>>,
     /// The index into `artifacts`, by machine type group and version.
@@ -219,57 +236,23 @@ impl CellExplanations {
             }
         }
         let mut reasons = Self {
-            rows: Vec::new(),
-            columns: Vec::new(),
+            axes: TableAxes::new(table, matcher),
             machine_groups,
             version_groups,
             architectures,
             pairs: documents,
             unexplained,
             shared: InternedDocuments::default(),
-            regions: view.regions.iter().map(|name| display_name(name, 1)).collect(),
-            region_sets: Vec::new(),
             region_names: Vec::new(),
             headings: ["Region", "Provider image"],
             sign: MatchStatus::Yes.symbol(),
-            lacking: BTreeSet::new(),
             artifacts: Vec::new(),
             outcomes: Vec::new(),
             unknown,
         };
-        reasons.index_axes(table, matcher);
         reasons.look_up_artifacts(view, &examples, &mut shared);
         reasons.shared = shared.into_documents();
         reasons
-    }
-
-    /// Finds the machine types of rows and the versions of columns.
-    fn index_axes(&mut self, table: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
-        let machines: HashMap<(&str, usize), usize> = matcher
-            .machines()
-            .iter()
-            .enumerate()
-            .map(|(index, machine)| ((*machine.machine_type.name, machine.nth), index))
-            .collect();
-        let versions: HashMap<(&str, &str, usize), usize> = matcher
-            .versions()
-            .iter()
-            .enumerate()
-            .map(|(index, version)| {
-                ((*version.image.name, *version.version.version(), version.nth), index)
-            })
-            .collect();
-        for row in &table.rows {
-            let names = row.names.iter().zip(&row.nth);
-            let indexes = names.filter_map(|(name, nth)| machines.get(&(*name, *nth)).copied());
-            self.rows.push(indexes.collect());
-        }
-        for column in &table.columns {
-            let names = column.names.iter().zip(&column.nth);
-            let indexes =
-                names.filter_map(|(name, nth)| versions.get(&(column.group, *name, *nth)).copied());
-            self.columns.push(indexes.collect());
-        }
     }
 
     /// Looks up artifacts for one representative of each machine type group.
@@ -301,11 +284,9 @@ impl CellExplanations {
                         OutcomeElement::Artifact(escape_line(&text).into_owned())
                     } else {
                         let text = format!("{} {text}", status.symbol());
-                        let index = shared.intern_span(&StyledText::new(text, status.style()));
-                        if status == MatchStatus::No {
-                            self.lacking.insert(index);
-                        }
-                        OutcomeElement::At(index)
+                        OutcomeElement::At(
+                            shared.intern_span(&StyledText::new(text, status.style())),
+                        )
                     });
                     let set = regions.iter().filter_map(|name| places.get(name).copied());
                     pieces.push(OutcomeElement::At(sets.add(set.collect())));
@@ -320,16 +301,14 @@ impl CellExplanations {
             }
             self.artifacts.push(per_version);
         }
-        self.region_sets = sets.values;
-        let region_count = self.regions.len();
         let text = |set: &Vec<usize>| {
-            if set.len() == region_count {
+            if set.len() == view.regions.len() {
                 return "all regions".to_owned();
             }
-            let names = set.iter().filter_map(|index| self.regions.get(*index));
-            names.map(String::as_str).collect::<Vec<_>>().join(", ")
+            let names = set.iter().map(|index| display_name(view.regions[*index], 1));
+            names.collect::<Vec<_>>().join(", ")
         };
-        self.region_names = self.region_sets.iter().map(text).collect();
+        self.region_names = sets.values.iter().map(text).collect();
     }
 }
 

@@ -10,6 +10,7 @@ mod index;
 mod maintain;
 mod matrix;
 mod profile;
+mod regional;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;

@@ -2,12 +2,13 @@
 // is embedded in the page and is inserted only as text nodes.
 'use strict';
 
-/** Page state, stored in the URL fragment. Plain section anchors leave it unchanged. */
+/** Page state, stored in the URL fragment. A link to a section adds that to the state. */
 const urlState = {
   params: new URLSearchParams(),
   read() {
     const has = !location.hash || location.hash.includes('=');
     if (has) this.params = new URLSearchParams(location.hash.slice(1));
+    else if (this.params.size) this.save({ section: location.hash.slice(1) });
     return has;
   },
   save(values) {
@@ -21,6 +22,7 @@ const urlState = {
     addEventListener('hashchange', () => this.read() && apply(this.params));
     this.read();
     apply(this.params);
+    document.getElementById(this.params.get('section'))?.scrollIntoView();
   },
 };
 
@@ -39,29 +41,33 @@ const urlState = {
 
   // --- The unfiltered tables
 
-  /** Each table's original elements, joined with its row and column data. */
-  const sheets = [...document.querySelectorAll('table[data-sheet]')].map((table) => {
-    const at = Number(table.dataset.sheet);
-    const { file, document: number, table: { columns, rows } } = data.displayed.tables[at];
+  /** Joins the original elements of a table with the data of its rows and columns. */
+  const readSheet = (table, { rows, columns }, properties) => {
     const body = [...table.tBodies[0].rows];
     const headings = [...table.tHead.rows[table.tHead.rows.length - 1].cells];
-    const sides = body[0].cells.length - columns.length;
+    const box = table.closest('.scroll');
     return {
+      ...properties,
       table,
+      /** The table and its legend. */
+      elements: [box, ...(box.nextElementSibling?.matches('.legend') ? [box.nextElementSibling] : [])],
       kind: table.dataset.kind,
-      profile: [file, number],
-      reasons: data.reasons[at],
-      sides,
+      sides: body[0].cells.length - columns.length,
       head: table.tHead.cloneNode(true),
       foot: table.tFoot.rows[0].cloneNode(true),
-      rows: rows.map((row, index) => ({ ...row, ...data.shown[at].rows[index], index, line: body[index] })),
-      columns: columns.map((column, index) => ({
-        ...column,
-        ...data.shown[at].columns[index],
-        index,
-        heading: headings.at(index - columns.length),
-      })),
+      rows: rows.map((row, index) => ({ ...row, index, line: body[index] })),
+      columns: columns.map((column, index) => ({ ...column, index, heading: headings.at(index - columns.length) })),
     };
+  };
+  const sheets = [...document.querySelectorAll('table[data-sheet]')].map((table) => {
+    const at = Number(table.dataset.sheet);
+    const { file, document: number, table: displayed } = data.displayed.tables[at];
+    const join = (axis) => displayed[axis].map((entry, index) => ({ ...entry, ...data.shown[at][axis][index] }));
+    return readSheet(table, { rows: join('rows'), columns: join('columns') }, {
+      profile: [file, number],
+      reasons: data.reasons[at],
+      regional: data.regional[at],
+    });
   });
   if (!sheets.length) return;
   const main = sheets.find((sheet) => sheet.rows[0].machineTypes);
@@ -86,28 +92,27 @@ const urlState = {
   // --- Filtering
 
   const filter = { machine: '', image: '', arch: '', class: '', region: '', usable: false, each: false };
-  const has = (text, part) => text.toLowerCase().includes(part.trim().toLowerCase());
+  /** Returns a test for a part of a name, or for a whole name if the query has `*` or `?`. */
+  const compile = (query) => {
+    const text = query.trim().replace(':', ' ');
+    const source = text.replace(/[.+^${}()|[\]\\]/g, '\\$&').replace(/\*+/g, '.*').replaceAll('?', '.');
+    const pattern = new RegExp(/[*?]/.test(text) ? `^${source}$` : source, 'i');
+    return (name) => pattern.test(name);
+  };
+  const patterns = { machine: compile(''), image: compile('') };
 
   const matchesMachine = (sheet, name) => {
     const known = machine(sheet, name);
-    return has(name, filter.machine) && (!filter.arch || !known.architecture || known.architecture === filter.arch)
+    return patterns.machine(name) && (!filter.arch || !known.architecture || known.architecture === filter.arch)
       && (!filter.usable || known.usable !== false) && (!filter.region || !known.regions || known.regions.has(filter.region));
   };
-  const matchesVersion = (entry, name) => has(`${entry.image} ${name}`, filter.image)
+  const matchesVersion = (entry, name) => [`${entry.image} ${name}`, entry.image, name].some(patterns.image)
     && (!filter.class || !entry.classification || entry.classification === filter.class);
 
-  /** Returns whether a version matches the architecture and region filters. Unknown values
-   * match. */
+  /** Returns whether a version matches the architecture filter. Unknown values match. */
   const isOffered = ({ reasons }, column, at) => {
-    if (!reasons) return true;
-    const position = reasons.columns[column.index][at];
-    const architectures = reasons.architectures[reasons.versionGroups[position]] ?? [];
-    if (filter.arch && architectures.length && !architectures.includes(filter.arch)) return false;
-    const exists = (piece) => typeof piece === 'string' || !reasons.lacking.includes(piece);
-    const includesRegion = (set) => reasons.regionSets[set].some((region) => reasons.regions[region] === filter.region);
-    const outcomes = reasons.artifacts[position];
-    return !filter.region || !outcomes || outcomes.some((pieces) => pieces.some(
-      (piece, index) => index % 2 === 0 && exists(piece) && includesRegion(pieces[index + 1])));
+    const architectures = reasons?.architectures[reasons.versionGroups[reasons.columns[column.index][at]]] ?? [];
+    return !filter.arch || !architectures.length || architectures.includes(filter.arch);
   };
   /** Returns whether a provider image row matches the architecture filter. */
   const matchesArchitecture = ({ architectures }) => !filter.arch || !architectures || architectures.includes(filter.arch);
@@ -125,7 +130,7 @@ const urlState = {
   };
   const matchesNameless = (sheet, column) => (column.region !== undefined
     ? !filter.region || column.region === filter.region
-    : sheet.kind === 'regions' || has(column.image, filter.image));
+    : sheet.kind === 'regions' || patterns.image(column.image));
 
   // --- Rendering
 
@@ -168,6 +173,23 @@ const urlState = {
     if (!sheet.note.isConnected) sheet.table.closest('.scroll').before(sheet.note);
   };
 
+  /** A longer table gets its other rows when the reader reaches them, so that filtering stays fast. */
+  const CELLS_PER_BATCH = 4000;
+  const sourceCell = (sheet, row, column) => row.entry.line.cells[sheet.sides + column.entry.index];
+  const drawRow = (sheet, row) => {
+    const { sides, shownColumns: columns } = sheet;
+    const cells = columns.map((column) => sourceCell(sheet, row, column).cloneNode(true));
+    const labels = range(sides).map((at) => row.entry.line.cells[at].cloneNode(true));
+    relabel(labels[0], row);
+    Object.assign(labels.at(-1), totalCell(columns.map((column, at) => [cells[at], Math.max(column.at.length, 1)])));
+    return make('tr', {}, ...labels, ...cells);
+  };
+  const drawMore = (sheet, cells = CELLS_PER_BATCH) => {
+    const body = sheet.table.tBodies[0];
+    const count = Math.max(40, Math.ceil(cells / (sheet.sides + sheet.shownColumns.length)));
+    for (const row of sheet.shownRows.slice(body.rows.length, body.rows.length + count)) body.append(drawRow(sheet, row));
+  };
+
   const draw = (sheet) => {
     const rows = shown(sheet.rows, (row) => rowNames(sheet, row), () => true);
     const columns = shown(sheet.columns, (column) => columnNames(sheet, column), (column) => matchesNameless(sheet, column));
@@ -188,30 +210,28 @@ const urlState = {
     }
     table.tHead.replaceWith(head);
 
-    const lines = rows.map((row) => {
-      const cells = row.entry.line.cells;
-      const line = make('tr', {}, ...[...cells].slice(0, sides).map((cell) => cell.cloneNode(true)),
-        ...columns.map((column) => cells[sides + column.entry.index].cloneNode(true)));
-      relabel(line.cells[0], row);
-      const pairs = columns.map((column, at) => [line.cells[sides + at], Math.max(column.at.length, 1)]);
-      Object.assign(line.cells[sides - 1], totalCell(pairs));
-      return line;
-    });
-    table.tBodies[0].replaceChildren(...lines);
+    table.tBodies[0].replaceChildren();
+    drawMore(sheet, filter.each ? CELLS_PER_BATCH : Infinity);
+    const weights = new Map();
+    for (const { entry, at } of rows) weights.set(entry, (weights.get(entry) ?? 0) + at.length);
     const foot = make('tr', {}, ...[...sheet.foot.cells].slice(0, sides).map((cell) => cell.cloneNode(true)));
-    foot.append(...columns.map((_, at) => make('td',
-      totalCell(lines.map((line, row) => [line.cells[sides + at], rows[row].at.length])))));
+    foot.append(...columns.map((column) => make('td',
+      totalCell([...weights].map(([entry, names]) => [sourceCell(sheet, { entry }, column), names])))));
     table.tFoot.replaceChildren(foot);
-    table.closest('.scroll').hidden = !lines.length || !columns.length;
+    table.closest('.scroll').hidden = !rows.length || !columns.length;
     updateMatchCount(sheet);
-    if (sheet.reasons && lines[0]?.cells[sides]) lines[0].cells[sides].tabIndex = 0;
+    const first = table.tBodies[0].rows[0]?.cells[sides];
+    if (sheet.reasons && first) first.tabIndex = 0;
   };
 
   // --- Cell explanations
 
   const panel = make('dialog', { id: 'reasons' });
   document.body.append(panel);
-  panel.addEventListener('click', (event) => event.target === panel && panel.close());
+  // A click on the backdrop has the dialog as its target, and so has one on the dialog's padding.
+  panel.addEventListener('click', (event) => {
+    if (event.target === panel && event.clientX < panel.getBoundingClientRect().left) panel.close();
+  });
 
   /** Converts text to nodes, turning backtick spans into code elements. */
   const prose = (text) => text.split('\n').flatMap((line, at) => [
@@ -271,7 +291,7 @@ const urlState = {
     const [rowLabel, columnLabel] = [row, column].map((view) => label(view.at.map((at) => view.entry.names[at])));
     const heading = make('h2', { id: 'reasons-heading' }, `${rowLabel} × ${column.entry.image} ${columnLabel}`);
     panel.setAttribute('aria-labelledby', heading.id);
-    panel.replaceChildren(heading, close, ...body);
+    panel.replaceChildren(close, heading, ...body);
     panel.showModal();
     panel.scrollTop = 0;
   };
@@ -289,13 +309,23 @@ const urlState = {
   const steps = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
   const listen = (sheet) => {
     const { table } = sheet;
+    const box = table.closest('.scroll');
+    box.addEventListener('scroll', () => {
+      if (box.scrollTop + 2 * box.clientHeight > box.scrollHeight) drawMore(sheet);
+    });
+    if (!sheet.reasons) return;
     table.classList.add('explained');
     table.setAttribute('role', 'grid');
     const focus = (cell) => {
       const before = table.querySelector('td[tabindex="0"]');
       if (before) before.tabIndex = -1;
       cell.tabIndex = 0;
-      cell.focus();
+      cell.focus({ preventScroll: true });
+      cell.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
+      // The headings and the totals cover the edges of the box.
+      const [own, head, foot, side] = [cell, table.tHead, table.tFoot.rows[0].cells[0], cell.parentElement.cells[0]]
+        .map((element) => element.getBoundingClientRect());
+      box.scrollBy(Math.min(own.left - side.right, 0), Math.min(own.top - head.bottom, 0) + Math.max(own.bottom - foot.top, 0));
     };
     table.addEventListener('click', (event) => {
       const cell = event.target.closest('td');
@@ -315,6 +345,31 @@ const urlState = {
       } else return;
       event.preventDefault();
     });
+  };
+
+  // --- Regions
+
+  /** The table that stands for each of `sheets`: that of the selected region, if it has its own. */
+  const active = new Map(sheets.map((sheet) => [sheet, sheet]));
+  const selectRegion = (sheet) => {
+    const at = sheet.regional.findIndex(({ regions }) => regions.includes(filter.region));
+    const previous = active.get(sheet);
+    const regional = sheet.regional[at];
+    if (regional && !regional.sheet) {
+      const template = previous.table.closest('section').querySelectorAll('template')[at];
+      const table = document.importNode(template.content, true).querySelector('table');
+      table.dataset.sheet = sheet.table.dataset.sheet;
+      const reasons = sheet.reasons && { ...sheet.reasons, ...regional.axes };
+      regional.sheet = readSheet(table, regional.shown, { profile: sheet.profile, reasons });
+      listen(regional.sheet);
+    }
+    const next = regional?.sheet ?? sheet;
+    if (next !== previous) {
+      previous.elements[0].before(...next.elements);
+      for (const element of [...previous.elements, previous.note]) element?.remove();
+      active.set(sheet, next);
+    }
+    return next;
   };
 
   // --- The filter form
@@ -343,8 +398,9 @@ const urlState = {
   sheets[0].table.closest('section').before(form);
 
   const update = () => {
-    sheets.forEach(draw);
-    const first = main ?? sheets[0];
+    Object.assign(patterns, { machine: compile(filter.machine), image: compile(filter.image) });
+    sheets.map(selectRegion).forEach(draw);
+    const first = active.get(main ?? sheets[0]);
     status.textContent = `Shown: ${sum(first.shownRows)} × ${sum(first.shownColumns)}`;
   };
   const read = (params) => {
@@ -362,6 +418,12 @@ const urlState = {
     urlState.save(Object.fromEntries(Object.keys(fields).map((name) => [name, filter[name] === true ? '1' : filter[name]])));
     update();
   });
-  sheets.filter((sheet) => sheet.reasons).forEach(listen);
+  sheets.forEach(listen);
+  for (const { elements } of sheets.filter((sheet) => sheet.reasons)) {
+    elements[0].before(make('p', { className: 'remark hint' }, 'Select a cell to see its reason and its provider images.'));
+  }
+  addEventListener('beforeprint', () => {
+    for (const sheet of active.values()) drawMore(sheet, Infinity);
+  });
   urlState.subscribe(read);
 })();

@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
+use serde::Serialize;
+
+use super::regional::{RegionalTable, list_regional_tables};
 use crate::analysis::messages::{artifacts, format_document, pluralize};
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -18,12 +21,28 @@ use crate::ops::table::{
     self, CellValue, ProfileTable, TableFailure, TableFilters, TableKind, TableSubject,
 };
 use crate::output::html::render_prose;
-use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
+use crate::output::pages::data::{CellExplanations, TableLabels, has_explanations};
 use crate::output::pages::{PageSection, matrix, render_page};
 use crate::output::profile_order::Kinship;
-use crate::output::views::table::{self as tables, TableNotation};
+use crate::output::views::table::{self as tables, TableNotation, Tables};
 use crate::output::views::unknown::append_unknown;
 use crate::output::{Document, add_landscape_to_title};
+
+/// The data that `page.js` reads.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct PageData<'a> {
+    /// The page's tables in the `cpcap table` JSON format. Artifacts are in `reasons` instead.
+    tables: Tables<'a>,
+    /// The same tables, with the rows and columns that the page displays.
+    displayed: Tables<'a>,
+    /// The values that the filters match against, per table.
+    shown: Vec<TableLabels>,
+    /// The cell explanations, by table index.
+    reasons: BTreeMap<usize, CellExplanations>,
+    /// The tables of single regions, by the index of the table that they replace.
+    regional: BTreeMap<usize, Vec<RegionalTable>>,
+}
 
 /// The options for a profile page.
 #[derive(Clone, Copy, Debug)]
@@ -36,7 +55,7 @@ pub(crate) struct ProfilePageOptions<'f> {
     pub quiet: bool,
 }
 
-impl ProfilePageOptions<'_> {
+impl<'f> ProfilePageOptions<'f> {
     pub(crate) fn build_table<'t>(
         self,
         profile: &EffectiveProfile<'t>,
@@ -44,10 +63,18 @@ impl ProfilePageOptions<'_> {
         subject: TableSubject<'t>,
         kind: TableKind,
     ) -> Result<ProfileTable<'t>, TableFailure> {
+        self.request(errors, subject, kind).build_one(profile, &profile.profile)
+    }
+
+    fn request<'t>(
+        self,
+        errors: &'f ProfileErrors,
+        subject: TableSubject<'t>,
+        kind: TableKind,
+    ) -> table::TableRequest<'f, 't> {
         let options = table::TableOptions { kind, expand: false, now: self.now };
         let style = table::TableStyle::Page;
         table::TableRequest { subject, filters: self.filters, options, style, errors }
-            .build_one(profile, &profile.profile)
     }
 }
 
@@ -58,6 +85,8 @@ pub(crate) struct ProfilePage<'t> {
     place: String,
     tables: Vec<(TableKind, Result<ProfileTable<'t>, TableFailure>)>,
     explanations: Option<CellExplanations>,
+    /// They replace the first table.
+    regional: Vec<RegionalTable>,
     /// The reason why there are no tables.
     error: Option<String>,
 }
@@ -96,6 +125,12 @@ impl<'t> ProfilePage<'t> {
             }
             _ => None,
         };
+        let request = options.request(errors, subject, options.kind);
+        let matcher = profile.matcher(Preview::default());
+        let regional = first.iter().flat_map(|first| {
+            list_regional_tables(first, request, (profile, &matcher), options.quiet)
+        });
+        let regional = regional.collect();
         let mut tables = vec![(options.kind, first)];
         tables.extend(kinds.iter().map(|kind| table(*kind)));
         let place = format_document(subject.file, subject.document);
@@ -105,6 +140,7 @@ impl<'t> ProfilePage<'t> {
             place,
             tables,
             explanations: reasons,
+            regional,
             error: None,
         }
     }
@@ -117,6 +153,7 @@ impl<'t> ProfilePage<'t> {
             place: format_document(subject.file, subject.document),
             tables: Vec::new(),
             explanations: None,
+            regional: Vec::new(),
             error: Some(reason),
         }
     }
@@ -211,10 +248,12 @@ pub(crate) fn render_profiles_page(
     let mut sections = frame.sections;
     let mut tables = Vec::new();
     let mut all_reasons = BTreeMap::new();
+    let mut all_regional = BTreeMap::new();
     let mut listed = Vec::new();
     for (number, page) in pages.into_iter().enumerate() {
         let mut links = Vec::new();
         let mut reasons = page.explanations;
+        let mut regional = page.regional;
         if let Some(reason) = page.error {
             let body = html! { p { (render_prose(&escape_line(&reason))) } };
             sections.push(PageSection::new("tables", "Tables", body));
@@ -237,7 +276,9 @@ pub(crate) fn render_profiles_page(
                     let body =
                         matrix::render_matrix(&profile_table, index, &notation, options.quiet);
                     tables.push(profile_table);
-                    body
+                    let regional =
+                        all_regional.entry(index).or_insert(std::mem::take(&mut regional));
+                    html! { (body) @for table in regional { template { (table.markup) } } }
                 }
                 Err(TableFailure::Unknown(unknown)) => {
                     append_unknown(Document::default(), &unknown).html()
@@ -265,6 +306,7 @@ pub(crate) fn render_profiles_page(
         tables: tables::json(&unmerged, options.now),
         displayed: tables::json(&tables, options.now),
         reasons: all_reasons,
+        regional: all_regional,
     };
     render_page(&add_landscape_to_title(&title, sources), &lead, frame.parent, &sections, &data)
 }

@@ -45,8 +45,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub from: Option<TimeArg>,
     /// Show a timeline that ends at TIME.
     ///
-    /// The timeline starts now unless `--from` is given. Each window starts from the result of the
-    /// previous one.
+    /// The timeline starts now unless `--from` is given. A duration counts from `--at`. Each window
+    /// starts from the result of the previous one.
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
     pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.

@@ -17,7 +17,8 @@ pub(super) struct Period {
 
 impl Period {
     pub(super) fn new(args: &MaintainArgs, now: Time) -> CliResult<Self> {
-        let start = TimeArg::or_now(args.from.or(args.at), now);
+        let now = TimeArg::or_now(args.at, now);
+        let start = TimeArg::or_now(args.from, now);
         if !args.is_timeline() {
             return Ok(Self { start, until: None, range: (Time::MIN, Time::MAX) });
         }

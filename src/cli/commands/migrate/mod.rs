@@ -39,13 +39,17 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         may_promote: false,
         purpose: "Migrate to machine capabilities".to_owned(),
     };
-    command.run(&request, io, |loaded, edits, io| migrate_landscape(args, loaded, edits, io))
+    let mut shown = view::ShownSections::default();
+    command.run(&request, io, |loaded, edits, io| {
+        migrate_landscape(args, loaded, edits, &mut shown, io)
+    })
 }
 
 fn migrate_landscape(
     args: &MigrateArgs,
     loaded: &LoadedInputs<'_>,
     edits: &mut PendingEdits,
+    shown: &mut view::ShownSections,
     io: &mut Io<'_>,
 ) -> CliResult {
     if args.profile_name.is_none() {
@@ -99,12 +103,13 @@ fn migrate_landscape(
     let failed = !plan.refused.is_empty() || !is_complete;
     if !plan.profiles.is_empty() || !plan.refused.is_empty() {
         let options = view::ReportOptions {
+            landscape: loaded.landscape(),
             is_input_complete: is_complete,
             quiet: args.display.quiet,
             expand: args.expand,
             is_forced: args.force && args.edit.write && !plan.profiles.is_empty(),
         };
-        edits.migration = Some(view::MigrationReport::new(plan, &progress, name, options));
+        edits.migration = Some(view::MigrationReport::new(plan, &progress, name, options, shown));
     } else if !failed {
         io.complain(if loaded.has_stored_profile() {
             "no profile to migrate; a stored profile cannot be edited, so pass its manifest"

@@ -376,7 +376,12 @@ fn record_edit(
     let failures =
         report.failing_maintenance_warning().into_iter().chain(report.unknown_users_warning(plan));
     if plan.text.is_none() && plan.removal.is_none() {
-        edits.warn(format!("{name} in {profile} is unchanged: {}", report.explain_no_edit(plan)));
+        let message = format!("{name} in {profile} is unchanged: {}", report.explain_no_edit(plan));
+        if report.user_count() > 0 {
+            edits.warn_with_count(message);
+        } else {
+            edits.warn(message);
+        }
         if args.notice.is_some() && !plan.is_before_expiration() {
             edits.add_detail("help: omit --notice to remove an unused entry");
         }

@@ -7,6 +7,7 @@ mod pools;
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::config::Deployment;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
@@ -15,6 +16,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
 use crate::compare::plan::{ChangedObject, FieldEdit, Harm, NodePlan, ShootHazards, ShootPlan};
+use crate::gardener::apply::controller_edits::{ControllerEdit, list_controller_edits};
 use crate::gardener::apply::field_at;
 
 const PURPOSE: &str = "spec.purpose";
@@ -28,6 +30,7 @@ pub(super) fn add_hazards<'a>(
     revisions: &ComparedRevisions<'a>,
     nodes: &NodePlan<'a>,
     rejections: &[Finding],
+    deployment: &Deployment,
     objects: &mut [ChangedObject<'a>],
 ) {
     let rejected: HashSet<_> =
@@ -49,7 +52,26 @@ pub(super) fn add_hazards<'a>(
             _ => manifests,
         };
         object.hazards = Some(examine_update(manifests, shoots, plans.get(&id).copied(), object));
+        mark_caught_up(object, manifests, shoots.old, deployment);
     }
+}
+
+/// An edit that repeats what Gardener has done to the `stored` Shoot has no effect.
+fn mark_caught_up(
+    object: &mut ChangedObject<'_>,
+    manifests: Revisions<&DecodedObject<'_>>,
+    stored: &DecodedObject<'_>,
+    deployment: &Deployment,
+) {
+    if object.unanalyzed.is_empty() {
+        return;
+    }
+    let edits = list_controller_edits(manifests.old.cursor(), stored.cursor(), deployment);
+    let repeated =
+        edits.iter().filter(|edit| edit.is_made_in(manifests.new.cursor(), manifests.old.cursor()));
+    let paths =
+        Vec::from_iter(repeated.flat_map(ControllerEdit::list_paths).map(ToString::to_string));
+    mark_examined(object, &Vec::from_iter(paths.iter().map(String::as_str)));
 }
 
 /// Also moves the edits whose effect it finds out of the unanalyzed ones.

@@ -133,6 +133,12 @@ pub enum AbsentEntry {
 }
 
 impl<'t> Artifact<'t> {
+    /// No cloud has an image with an empty reference, even if the extension passes that on.
+    pub(super) fn require_reference(self) -> Result<Self, NoArtifact> {
+        let is_empty = !self.fields.is_empty() && self.names().all(|(_, name)| name.is_empty());
+        if is_empty { Err(NoArtifact::Nameless(self.at)) } else { Ok(self) }
+    }
+
     /// Iterates over the reference fields and their values.
     pub fn names(&self) -> impl Iterator<Item = (&'static str, &'t str)> + '_ {
         self.fields.iter().map(|(field, value)| (*field, value.value))

@@ -68,10 +68,9 @@ impl<'a, 't> Catalog<'a, 't> {
                 flavors.is_ok() && known.is_some_and(|known| has_same_flavors(known, candidates))
             };
             let index = previous.filter(is_repeated).unwrap_or_else(|| {
-                let key = candidates.iter().map(|flavor| {
-                    let lacks_name = has_empty_reference(flavor) && self.provider.lookup.needs_name;
-                    (flavor.number(&mut row_cache), lacks_name)
-                });
+                let key = candidates
+                    .iter()
+                    .map(|flavor| (flavor.number(&mut row_cache), has_empty_reference(flavor)));
                 *by_rows.entry((flavors.is_ok(), key.collect())).or_insert_with(|| {
                     alike.push(EquivalentRegions {
                         regions: Vec::new(),
@@ -179,7 +178,8 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
                     architecture,
                 );
                 if let Some(result) = result {
-                    visit(position, result.as_ref().map_err(Clone::clone));
+                    let result = result.as_ref().map_err(Clone::clone);
+                    visit(position, result.and_then(|found| self.catalog.require_reference(found)));
                 }
             }
             return;
@@ -230,10 +230,11 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         machine: &CapabilityRow<'t>,
         outcome: &SelectionOutcome,
     ) -> Result<&'o FlavorCandidate<'a, 't>, NoArtifact> {
-        match flavors {
+        let selected = match flavors {
             Ok(flavors) if self.catalog.is_direct() => flavors.first().ok_or(NoArtifact::Elsewhere),
             Ok(flavors) => self.catalog.resolve_outcome(flavors, &alike.rows, machine, outcome),
             Err(error) => Err(error.clone()),
-        }
+        };
+        self.catalog.require_reference(selected?)
     }
 }

@@ -45,6 +45,7 @@ impl<'a, 't> Catalog<'a, 't> {
         let machine_type = self.core.machine_types.find(machine_type);
         let row = || Some(self.row_with_requirements(machine_type?, architecture, Some(demand)));
         self.resolve(image, version, region, architecture, row)
+            .and_then(Artifact::require_reference)
             .map_err(|error| MissingArtifact::new(error, self.provider))
     }
 
@@ -62,6 +63,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> Result<Artifact<'t>, NoArtifact> {
         let row = || Some(self.machine_row(machine_type, architecture));
         self.resolve(image, version, region, architecture, row)
+            .and_then(Artifact::require_reference)
     }
 
     /// Implements all lookups. `machine_row` encodes the machine type, or returns `None` if it is
@@ -134,6 +136,18 @@ impl<'a, 't> Catalog<'a, 't> {
         };
         let absent = || Err(NoArtifact::Absent(self.absent(image, version)));
         Some(result.unwrap_or_else(absent))
+    }
+
+    /// Like [`Artifact::require_reference`].
+    pub(super) fn require_reference<'c>(
+        &self,
+        candidate: &'c FlavorCandidate<'a, 't>,
+    ) -> Result<&'c FlavorCandidate<'a, 't>, NoArtifact> {
+        // This case is asked for every region, and needs no list of names.
+        if candidate.region.is_none_or(|region| region.reference.is_empty()) {
+            self.artifact_without_flavors(candidate).require_reference()?;
+        }
+        Ok(candidate)
     }
 
     /// Converts a result of [`Self::lookup_without_flavors`] to an image reference, ignoring its

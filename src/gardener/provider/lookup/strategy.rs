@@ -92,7 +92,11 @@ impl ArtifactLookup {
     /// architecture of the resolved image.
     #[must_use]
     pub(crate) fn rejects(&self, error: &NoArtifact) -> bool {
-        self.judges_shoots && !matches!(error, NoArtifact::NoArchitecture(_))
+        match error {
+            NoArtifact::NoArchitecture(_) => false,
+            NoArtifact::Nameless(_) => self.judges_shoots && self.needs_name,
+            _ => self.judges_shoots,
+        }
     }
 
     /// Builds the configuration for a provider without capability support.

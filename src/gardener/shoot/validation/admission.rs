@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use super::changes::is_spec_changed;
 use super::context::ValidationContext;
 use super::metadata::effective_name;
+use super::quotas::validate_countable_pools;
 use super::references::{SECRET, reference_kind};
 use super::violation::ValidationPhase;
 use super::violation::ViolationKind::{
@@ -17,6 +18,9 @@ use crate::gardener::cidr::Cidr;
 
 /// The limit for the Shoot name and the project name together.
 const MAX_NAME_LENGTH: usize = 21;
+const MAX_PROJECT_LENGTH: usize = 10;
+/// The length of the random part of a generated namespace.
+const SUFFIX_LENGTH: usize = 5;
 pub(super) const RESERVED_RANGES: [&str; 3] =
     ["240.0.0.0/6", "244.0.0.0/8", "fd8f:6d53:b97a:1::/96"];
 const ISSUER: &str = "authentication.gardener.cloud/issuer";
@@ -41,6 +45,8 @@ pub(super) fn validate_admission(context: &ValidationContext<'_, '_>) {
         validate_seed_selector,
         validate_live_migration,
     ]);
+    context.collector.stop_on_error();
+    context.run(&[validate_countable_pools]);
     context.collector.stop_on_error();
     context.run(&[validate_finalizer_removal]);
 }
@@ -121,7 +127,7 @@ pub(super) fn warn_about_name_length(context: &ValidationContext<'_, '_>) {
         }
         known.map_or_else(String::new, |project| format!(" in the project `{project}`"))
     } else if known.is_none()
-        && let Some(project) = metadata.get("namespace").text().strip_prefix("garden-")
+        && let Some(project) = guess_project(metadata.get("namespace").text())
         && name.len() + project.len() > MAX_NAME_LENGTH
     {
         format!(" in a project called `{project}`")
@@ -138,11 +144,21 @@ pub(super) fn warn_about_name_length(context: &ValidationContext<'_, '_>) {
     }
 }
 
+/// Gardener generates the namespace `garden-PROJECT-SUFFIX` for a Project that sets none.
+fn guess_project(namespace: &str) -> Option<&str> {
+    let rest = namespace.strip_prefix("garden-")?;
+    let generated = rest.rsplit_once('-').filter(|(_, suffix)| suffix.len() == SUFFIX_LENGTH);
+    let mut names = std::iter::once(rest).chain(generated.map(|(name, _)| name));
+    names.find(|name| name.len() <= MAX_PROJECT_LENGTH)
+}
+
 fn validate_seed_name(context: &ValidationContext<'_, '_>) {
     let Some(previous) = context.old.as_ref().map(|old| old.spec.get("seedName")) else {
         return;
     };
-    if context.effective("seedName").differs(previous) {
+    if context.has_behavior(Behavior::RejectedSeedNameUpdate)
+        && context.effective("seedName").differs(previous)
+    {
         let seed = context.new.spec.get("seedName");
         let predicate = if seed.is_set() {
             "can be changed only through the `binding` subresource"
@@ -157,8 +173,10 @@ fn validate_migration(context: &ValidationContext<'_, '_>) {
     let Some(status) = context.status.filter(|status| status.has("lastOperation")) else {
         return;
     };
-    let is_rescheduled = context.is_scheduled()
-        && status.find("seedName").is_some_and(|seed| seed.differs(context.effective("seedName")));
+    // Only the `binding` subresource changes the Seed, so the stored one counts.
+    let assigned = context.old.as_ref().unwrap_or(&context.new).spec.get("seedName");
+    let is_rescheduled =
+        assigned.is_set() && status.find("seedName").is_some_and(|seed| seed.differs(assigned));
     let is_migrating = match context.status_text("lastOperation.type") {
         "Migrate" => true,
         "Restore" => context.status_text("lastOperation.state") != "Succeeded",

@@ -1,6 +1,6 @@
 //! `spec.kubernetes.kubeAPIServer`.
 
-use super::context::{ValidationContext, group_resource};
+use super::context::{ShootSections, ValidationContext, group_resource};
 use super::features::{
     validate_admission_plugins, validate_feature_gates, validate_runtime_config,
 };
@@ -49,7 +49,6 @@ const API_SERVER: &[CheckRow] = &[
     ),
     row(&["requests.maxNonMutatingInflight"], Number(Between("0", "5000"))),
     row(&["requests.maxMutatingInflight"], Number(Between("0", "2500"))),
-    row(&["eventTTL"], Period(Between("0s", "24h"))),
     row(&["tlsMinVersion"], OneOf(&["VersionTLS12", "VersionTLS13"])),
     row(&["apiAudiences[]"], Unique),
     row(&["apiAudiences[]"], Format(AUDIENCE)),
@@ -78,6 +77,25 @@ const API_SERVER: &[CheckRow] = &[
     row(&["encryptionConfig.provider.type"], OneOf(&["aescbc", "aesgcm", "secretbox"])),
 ];
 
+fn validate_event_ttl(context: &ValidationContext<'_, '_>) {
+    let server = context.new.api_server;
+    let is_limited = context.request.is_create || context.has_behavior(Behavior::UncappedEventTtl);
+    let is_unchanged =
+        |old: &ShootSections<'_>| !server.get("eventTTL").differs(old.api_server.get("eventTTL"));
+    let range = if !context.has_behavior(Behavior::ShortEventTtl) {
+        Between("0s", "168h")
+    } else if is_limited {
+        Between("0s", "24h")
+    } else if context.has_behavior(Behavior::CappedEventTtl) {
+        AtLeast("0s")
+    } else if context.old.as_ref().is_none_or(is_unchanged) {
+        return;
+    } else {
+        Between("0s", "24h")
+    };
+    check_rows(server, &[row(&["eventTTL"], Period(range))]);
+}
+
 pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
     let server = context.new.api_server;
     let version = context.new.version;
@@ -94,6 +112,7 @@ pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
         return;
     }
     check_rows(server, API_SERVER);
+    validate_event_ttl(context);
     if version.before(35) {
         check_rows(server, &[row(&["watchCacheSizes.default"], Number(AtLeast("0")))]);
     }

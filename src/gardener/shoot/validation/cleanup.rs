@@ -40,14 +40,23 @@ const CREDENTIALS_BINDING: &str = "spec.credentialsBindingName";
 /// A field and its new value, or `None` to remove it.
 pub(crate) type CleanupEdit = (FieldPath, Option<Json>);
 
+/// The CredentialsBinding with which maintenance replaces a SecretBinding.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum BindingSuccessor {
+    #[default]
+    Created,
+    Existing(String),
+    /// It cannot be created, so the Shoot keeps its SecretBinding.
+    Impossible,
+}
+
 /// Lists the edits to `manifest` for a window that results in the versions of `updated`. Locked
-/// feature gates, `runtimeConfig` and provider configuration are left alone. `reused_binding` is
-/// an existing CredentialsBinding that can replace the SecretBinding.
+/// feature gates, `runtimeConfig` and provider configuration are left alone.
 pub(crate) fn plan_cleanup(
     manifest: Cursor<'_>,
     updated: &Shoot<'_>,
     deployment: &Deployment,
-    reused_binding: Option<&str>,
+    successor: &BindingSuccessor,
 ) -> Vec<CleanupEdit> {
     let mut edits = Vec::new();
     let Some(minor) = parse_minor(*updated.kubernetes_version) else {
@@ -61,10 +70,16 @@ pub(crate) fn plan_cleanup(
     }
     let name = *field(SECRET_BINDING).string();
     if minor >= 34 && !name.is_empty() {
-        edits.push((SECRET_BINDING.into(), None));
-        if !field(CREDENTIALS_BINDING).is_set() {
-            let binding = reused_binding.map_or_else(|| name_migrated_binding(name), str::to_owned);
-            edits.push((CREDENTIALS_BINDING.into(), Some(binding.into())));
+        let binding = match successor {
+            BindingSuccessor::Created => Some(name_migrated_binding(name)),
+            BindingSuccessor::Existing(name) => Some(name.clone()),
+            BindingSuccessor::Impossible => None,
+        };
+        if let Some(binding) = binding {
+            edits.push((SECRET_BINDING.into(), None));
+            if !field(CREDENTIALS_BINDING).is_set() {
+                edits.push((CREDENTIALS_BINDING.into(), Some(binding.into())));
+            }
         }
     }
     if minor >= 35 {

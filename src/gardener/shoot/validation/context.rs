@@ -5,8 +5,7 @@ use std::collections::{HashMap, HashSet};
 use super::cidr::CidrField;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
 use super::version::VersionGuard;
-use crate::base::config::Deployment;
-use crate::base::config::Preview;
+use crate::base::config::{Deployment, Preview};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
@@ -62,6 +61,8 @@ impl<'a> ValidationRequest<'a> {
 pub(crate) struct ShootEnvironment<'a> {
     /// The name of the Project that owns the Shoot's namespace.
     pub project: Option<&'a str>,
+    /// The name of a Quota that the Shoot's binding lists.
+    pub quota: Option<&'a str>,
     /// The CloudProfile's `providerConfig`.
     pub profile_config: Option<Cursor<'a>>,
     pub preview: Preview,

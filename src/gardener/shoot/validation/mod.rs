@@ -24,6 +24,7 @@ mod kubelet;
 mod metadata;
 mod networking;
 mod operations;
+mod quotas;
 mod references;
 mod rotation;
 mod self_hosted;
@@ -40,7 +41,9 @@ use std::collections::HashSet;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
-pub(crate) use cleanup::{name_migrated_binding, plan_cleanup, plan_routine_cleanup};
+pub(crate) use cleanup::{
+    BindingSuccessor, name_migrated_binding, plan_cleanup, plan_routine_cleanup,
+};
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub(crate) use context::{ShootRevision, ValidationRequest};
 pub(crate) use extensions::{ConfigSection, Extension};

@@ -7,6 +7,7 @@ pub(crate) mod boot_disk_changed;
 pub(crate) mod circular_dependency;
 mod claimed_image;
 mod discarded_image_config;
+pub(crate) mod drifted_fields;
 pub(crate) mod dropped_override;
 mod dropped_vocabulary;
 pub(crate) mod dry_run_order;

@@ -12,7 +12,7 @@ use crate::linter::rules::FindingBuilder;
 
 rule! {
     name: "change/version-drift",
-    summary: "A Shoot manifest pins a version that differs, or probably differs, from the stored one.",
+    summary: "Gardener has changed, or has probably changed, a version or another field that a Shoot manifest sets.",
     since: "0.1.0",
     origin: Change,
     severity: Warning,

@@ -13,6 +13,7 @@ mod redundant_all_values;
 mod single_value_capability;
 mod type_available_nowhere;
 mod unknown_unavailable_type;
+pub(crate) mod unregistered_image;
 mod version_of_many_parts;
 
 use crate::linter::rules::FieldDependencies;
@@ -34,6 +35,7 @@ rules! {
     catalog_mismatch,
     not_in_catalog,
     image_names_in_other_case,
+    unregistered_image,
     capability_in_version_suffix,
     version_of_many_parts,
     redundant_all_values,

@@ -19,7 +19,7 @@ mod retired_group;
 
 mod type_mismatch;
 pub(crate) mod unknown_field;
-mod unknown_group;
+pub(crate) mod unknown_group;
 mod unknown_kind;
 mod unknown_version;
 mod walk;

@@ -1,4 +1,8 @@
-use crate::analysis::landscape::{OtherDocument, OtherKind};
+use std::collections::HashSet;
+
+use crate::analysis::landscape::{OtherDocument, OtherKind, ParsedFile};
+use crate::analysis::neighbors::object::{list_objects, literal};
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
 use crate::base::model::spelling::near;
@@ -44,4 +48,32 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         .help(format!("did you mean `{API_VERSION}`?"));
     let edit = replace_scalar(other.text, written, API_VERSION);
     reporter.report(report.maybe_unsafe_fix(format!("write `{API_VERSION}`"), edit));
+}
+
+/// The kinds that define other kinds, each with the paths of the group and the kind that it defines.
+const DEFINITIONS: [[&str; 3]; 4] = [
+    ["CustomResourceDefinition", "spec.group", "spec.names.kind"],
+    ["CompositeResourceDefinition", "spec.group", "spec.names.kind"],
+    ["CompositeResourceDefinition", "spec.group", "spec.claimNames.kind"],
+    ["ResourceGraphDefinition", "spec.schema.group", "spec.schema.kind"],
+];
+
+/// Removes the findings about a group and kind that one of `files` defines.
+pub(crate) fn remove_defined_kinds<'a>(
+    findings: &mut Vec<Finding>,
+    files: impl Iterator<Item = &'a ParsedFile<'a>>,
+) {
+    if findings.iter().all(|finding| finding.rule != RULE.name) {
+        return;
+    }
+    let mut defined = HashSet::new();
+    for object in files.flat_map(list_objects) {
+        for [_, group, kind] in DEFINITIONS.iter().filter(|[kind, ..]| *kind == object.kind) {
+            defined.extend(literal(object.get(group)).zip(literal(object.get(kind))));
+        }
+    }
+    findings.retain(|finding| {
+        let group = finding.value.as_deref().and_then(group_of).unwrap_or_default();
+        finding.rule != RULE.name || !defined.contains(&(group, finding.subject.kind()))
+    });
 }

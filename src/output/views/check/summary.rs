@@ -20,6 +20,8 @@ const COMMAND: &str = "cpcap check";
 /// The hint names up to this many Shoots.
 const MAX_ACCEPTED_NAMES: usize = 3;
 
+const MAX_FOOTER_WIDTH: usize = 100;
+
 const SOURCES_NOT_SEEN: &str =
     "Only the rendered output was compared, not its sources, the settings or the exports";
 
@@ -60,7 +62,8 @@ impl CheckReport {
         let mut coverage = self.describe_coverage(status);
         coverage.extend(allowed_gaps.clone());
         coverage.extend(self.describe_unneeded_profiles(&entries));
-        ChangeReport {
+        let summary = self.join_footer(self.totals(status), &mut coverage);
+        let mut report = ChangeReport {
             command: COMMAND,
             status,
             headline,
@@ -68,7 +71,7 @@ impl CheckReport {
             timeline: TimelineTable::new(&self.summary.timeline, &names),
             entries: self.select_entries(entries, status, allowed_gaps.is_some()),
             coverage,
-            summary: self.totals(status),
+            summary,
             plan: self.describe_plan().unwrap_or_default(),
             hint: self.hint().unwrap_or_default(),
             title: match names.as_slice() {
@@ -76,7 +79,25 @@ impl CheckReport {
                 names => format!("Changes in {} since {}", join_with_and(names), self.base),
             },
             matrices: self.matrices.clone(),
+        };
+        if !self.expand {
+            report.drop_repetitions();
         }
+        report
+    }
+
+    /// Moves the number of Shoots from the `coverage` to the `totals`, if the line has room for it.
+    fn join_footer(&self, totals: String, coverage: &mut Vec<String>) -> String {
+        let [fleet] = self.fleets.as_slice() else { return totals };
+        let line = format!("{totals}; {}", fleet.counts);
+        if self.expand
+            || line.chars().count() > MAX_FOOTER_WIDTH
+            || !coverage.starts_with(&self.describe_shoots())
+        {
+            return totals;
+        }
+        coverage.remove(0);
+        line
     }
 
     /// Returns the entries to list. Without `--expand`, the footer stands for the others.
@@ -154,7 +175,9 @@ impl CheckReport {
 
     fn describe_plan(&self) -> Option<String> {
         let shoots = &self.summary.shoots;
-        shoots.has_manifests().then(|| {
+        // The rest of the report is about a single one.
+        let has_several = shoots.added + shoots.changed + shoots.removed.len() > 1;
+        (shoots.has_manifests() && (has_several || self.expand)).then(|| {
             format!(
                 "Plan: {} to add, {} to change, {} to remove",
                 pluralize(shoots.added, "Shoot"),

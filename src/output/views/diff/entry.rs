@@ -58,6 +58,8 @@ pub(crate) struct EntryDetail {
     pub text: String,
     /// `file:line:column`, or empty.
     pub location: String,
+    /// Whether it says no more than the entry for the edit at its location.
+    pub restates_edit: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

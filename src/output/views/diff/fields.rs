@@ -7,12 +7,13 @@ use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::flavors::describe_flavor_edits;
 use super::messages::{MAX_NAMES, object_title};
+use super::status::EntryMarker;
 use super::value_diff::{ValueDiffLine, diff_values};
+use crate::analysis::messages::values::format_flow;
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
 use crate::base::secrets::ManifestValue;
-use crate::compare::plan::ChangedObject;
-use crate::compare::plan::FieldEdit;
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit};
 use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
 /// Longer values are shown as a diff.
@@ -49,8 +50,16 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             let fields: Vec<&FieldEdit> = group.iter().map(|(_, field)| *field).collect();
             let path = combine_paths(&fields);
             let mut diff = Vec::new();
+            // The manifest of a new object shows its entries in full.
+            let is_new_entry = object.state == ChangeState::Added
+                && category == Category::Routine
+                && !context.expand
+                && first.report_values().old.is_none()
+                && first.path.is_entry();
             let text = if let Some(edits) = describe_flavor_edits(object, &fields) {
                 edits
+            } else if is_new_entry {
+                path
             } else if let Some(values) = describe_values(first, object.is_shoot()) {
                 format!("{path}{values}")
             } else if category == Category::Routine
@@ -69,6 +78,9 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 subject: EntrySubject::if_unique(object),
                 ..ReportEntry::new(category, object_title(object, context.sources), text)
             };
+            if is_new_entry {
+                entry.marker = EntryMarker::Added;
+            }
             if category == Category::Unanalyzed && object.is_shoot() {
                 entry.add_detail("not checked", first.find_prerequisite().map(str::to_owned));
             }
@@ -150,7 +162,7 @@ fn describe_values(field: &FieldEdit, is_shoot: bool) -> Option<String> {
             None => "unset".to_owned(),
             Some(Value::Array(_) | Value::Object(_)) if is_shoot => return None,
             Some(Value::String(text)) if !text.is_empty() => text,
-            Some(value) => value.to_string(),
+            Some(value) => format_flow(&value),
         };
         (text.chars().count() <= MAX_VALUE_CHARS && !text.contains('\n')).then_some(text)
     });

@@ -47,22 +47,32 @@ fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEn
         if is_shared_step && let Some(cause) = entry.details.first_mut() {
             entry.location = std::mem::take(&mut cause.location);
         }
-        for similar in &mut entry.similar {
-            similar.object = describe_scope(std::slice::from_ref(similar), landscapes);
-        }
         if spans_landscapes {
             for shoot in &mut entry.affected {
                 shoot.landscape.clone_from(&entry.landscape);
             }
         }
     }
+    let similar = merge_similar(&mut entries, landscapes);
     let others = entries.split_off(1);
     let mut merged = entries.swap_remove(0);
     merged.object = heading;
+    merged.similar = similar;
     if !others.is_empty() {
         absorb_entries(&mut merged, others);
     }
     merged
+}
+
+/// Takes the further occurrences from `entries`. One that several landscapes share counts once.
+fn merge_similar(entries: &mut [ReportEntry], landscapes: &[String]) -> Vec<ReportEntry> {
+    let similar = entries.iter_mut().flat_map(|entry| std::mem::take(&mut entry.similar));
+    let keyed = similar.map(|entry| ((entry.object.clone(), entry.line()), entry));
+    let merge = |(_, mut copies): (_, Vec<ReportEntry>)| ReportEntry {
+        object: describe_scope(&copies, landscapes),
+        ..copies.swap_remove(0)
+    };
+    group_by_key(keyed).into_iter().map(merge).collect()
 }
 
 fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
@@ -87,7 +97,6 @@ fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
         }
         merged.affected.extend(other.affected);
         merged.regions.extend(other.regions);
-        merged.similar.extend(other.similar);
     }
     locations.retain(|location| !location.is_empty());
     let mut locations = collect_distinct(locations.into_iter()).into_iter();

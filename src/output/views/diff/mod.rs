@@ -23,6 +23,7 @@ mod messages;
 mod nodes;
 mod projects;
 mod releases;
+mod repetitions;
 mod report;
 mod risks;
 mod routine;

@@ -32,6 +32,8 @@ pub(crate) struct TimelineTable {
 pub(crate) struct TimelineRow {
     pub when: String,
     pub what: String,
+    /// Whether the node plan lacks it or its date.
+    is_later: bool,
     /// Each change of flavor, with the number of its pools.
     pub flavors: Vec<String>,
     /// The nodes that an update drains, such as `3–9`. May be empty.
@@ -97,6 +99,8 @@ impl TimelineTable {
         let rows = events.iter().map(|event| TimelineRow {
             when: describe_time(event.time),
             what: describe_event(*event),
+            is_later: event.update().is_some()
+                || matches!(event.time, EventTime::Scheduled(_) | EventTime::After(_)),
             flavors: describe_flavors(*event),
             node_count: count_drained(*event),
             nodes: if event.update().is_some() { describe_drained(event.nodes()) } else { None },
@@ -105,6 +109,12 @@ impl TimelineTable {
             names: event.scope.shoots.keys().map(name_shoot).collect(),
         });
         Self { rows: rows.collect(), shoot_columns }
+    }
+
+    /// Whether each row is one of the `steps` of the node plan, in one Shoot.
+    pub(super) fn repeats_steps(&self, steps: usize) -> bool {
+        self.rows.len() == steps
+            && self.rows.iter().all(|row| !row.is_later && row.names.len() == 1)
     }
 
     pub(super) fn counts_nodes(&self) -> bool {

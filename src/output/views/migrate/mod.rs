@@ -4,6 +4,7 @@ mod pools;
 mod profile;
 mod remaining;
 mod report;
+mod sections;
 mod suggestions;
 
 use schemars::JsonSchema;
@@ -16,6 +17,7 @@ use crate::ops::migrate::{
 
 pub(crate) use pools::{PoolsReport, pool_lines, unjudged_line};
 pub(crate) use report::{MigrationReport, ReportOptions};
+pub(crate) use sections::ShownSections;
 pub(crate) use suggestions::SuggestionReport;
 
 /// The version of the JSON format.

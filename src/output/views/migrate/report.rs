@@ -1,13 +1,13 @@
 //! The text report of `cpcap migrate`: one verdict, then the details.
 
-use super::profile::{ProfileDetails, describe_difference, describe_profile};
+use super::profile::{ProfileDetails, describe_difference};
 use super::remaining::{
-    describe_losses, describe_remark, describe_types_without_image, describe_unfinished,
     describe_variant_switches, summarize_losses, summarize_types_without_image,
     summarize_unverified_switches,
 };
+use super::sections::{ProfileSections, ShownSections};
 use super::{pool_lines, unjudged_line};
-use crate::analysis::messages::{capitalize, pluralize};
+use crate::analysis::messages::{capitalize, group_by_key, pluralize};
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::ops::migrate::{MigrationPlan, PairSummary, ProfileMigration, ProfileProgress};
 use crate::output::views::diff::ReportStatus;
@@ -41,7 +41,8 @@ pub(crate) struct MigrationReport {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct ReportOptions {
+pub(crate) struct ReportOptions<'a> {
+    pub landscape: Option<&'a str>,
     pub is_input_complete: bool,
     /// Whether to describe only problems.
     pub quiet: bool,
@@ -56,23 +57,38 @@ impl MigrationReport {
         plan: &MigrationPlan,
         progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
-        ReportOptions { is_input_complete, quiet, expand, is_forced }: ReportOptions,
+        ReportOptions { landscape, is_input_complete, quiet, expand, is_forced }: ReportOptions<'_>,
+        shown: &mut ShownSections,
     ) -> Self {
         let MigrationPlan { harmed_children, variant_switches, .. } = plan;
         let unchanged = PairSummary::default();
         let proofs = plan.profiles.iter().map(|profile| profile.proof.as_ref());
         let pairs =
             &Vec::from_iter(proofs.map(|proof| proof.map_or(&unchanged, |proof| &proof.pairs)));
-        let profiles = plan.profiles.iter().zip(pairs).zip(progress);
-        let profiles = profiles.map(|((profile, pairs), progress)| {
-            (profile, ProfileDetails { pairs, progress, expand })
-        });
-        let name =
-            |profile: &ProfileMigration| format!("{} ({})", profile.title, file(profile.input));
+        let mut open = Vec::new();
+        let mut remaining = Vec::new();
+        if !harmed_children.is_empty() {
+            let count = pluralize(harmed_children.len(), "NamespacedCloudProfile");
+            open.push(format!("{count} must be migrated too"));
+            let lines = harmed_children.iter().map(|harm| format!("! {harm}"));
+            remaining.push(("Left to do in projects".to_owned(), lines.collect()));
+        }
         let mut details = Document::default();
-        for (profile, profile_details) in profiles.clone() {
-            let title = format!("Machine types that lose an image in {}", name(profile));
-            write_section(&title, describe_losses(profile_details.pairs), &mut details);
+        let mut summaries = Vec::new();
+        let mut repeated = Vec::new();
+        for ((profile, pairs), progress) in plan.profiles.iter().zip(pairs).zip(progress) {
+            let sections =
+                ProfileSections::new(profile, ProfileDetails { pairs, progress, expand }, quiet);
+            open.extend(sections.open.iter().cloned());
+            if let Some(first) = shown.find_or_add(&sections, landscape) {
+                repeated.push((first, sections.title));
+                continue;
+            }
+            let name = format!("{} ({})", profile.title, file(profile.input));
+            let title = format!("Machine types that lose an image in {name}");
+            write_section(&title, sections.losses, &mut details);
+            remaining.push((format!("Left to do in {name}"), sections.left_to_do));
+            summaries.push((name, sections.summary));
         }
         for (index, (input, rejection)) in plan.refused.iter().enumerate() {
             // The verdict states the first reason.
@@ -80,33 +96,11 @@ impl MigrationReport {
             let lines = reason.into_iter().chain(rejection.details.iter().cloned()).collect();
             write_section(file(*input), lines, &mut details);
         }
-        let mut remaining = Vec::new();
-        let mut open = Vec::new();
-        if !harmed_children.is_empty() {
-            let count = pluralize(harmed_children.len(), "NamespacedCloudProfile");
-            open.push(format!("{count} must be migrated too"));
-            let lines = harmed_children.iter().map(|harm| format!("! {harm}"));
-            remaining.push(("Left to do in projects".to_owned(), lines.collect()));
+        for (name, lines) in summaries {
+            write_section(&name, lines, &mut details);
         }
-        for (profile, profile_details) in profiles {
-            let mut unfinished = describe_unfinished(profile, profile_details);
-            unfinished.extend(describe_types_without_image(profile_details.pairs));
-            let (todo, notes): (Vec<_>, Vec<_>) = unfinished
-                .iter()
-                .chain(&profile_details.progress.remarks)
-                .partition(|remark| remark.is_open);
-            let mut lines = if quiet && profile.holds() {
-                Vec::new()
-            } else {
-                describe_profile(profile, profile_details)
-            };
-            if !quiet {
-                lines.extend(notes.into_iter().flat_map(|note| describe_remark(note, expand)));
-            }
-            write_section(&name(profile), lines, &mut details);
-            let lines = todo.iter().flat_map(|remark| describe_remark(remark, expand));
-            remaining.push((format!("Left to do in {}", name(profile)), lines.collect()));
-            open.extend(todo.iter().map(|remark| remark.summary.clone()));
+        for (first, titles) in group_by_key(repeated) {
+            write_section(&format!("As in landscape {first}"), titles, &mut details);
         }
         let caveat = describe_caveat(plan);
         if let Some(pools) = &plan.pools {

@@ -326,7 +326,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// The number of Shoots that certainly use the entry.
-    fn user_count(&self) -> usize {
+    pub(crate) fn user_count(&self) -> usize {
         self.shoots.len() + self.unjudged.len()
     }
 

@@ -199,6 +199,6 @@ fn the_page_shows_a_diff_as_text() {
                 <ins>+   note: a&lt;b&gt;</ins>\n\
                 <ins>+ type: own</ins>\n</pre>";
     assert!(page.contains(diff), "{page}");
-    assert!(page.contains("Plan: 0 Shoots to add, 1 to change, 0 to remove"), "{page}");
+    assert!(page.contains("1 changed since main"), "{page}");
     assert!(!page.contains("hunter2"), "{page}");
 }

@@ -60,7 +60,7 @@ fn a_removed_pool_is_located_in_the_manifest() {
     ]);
     dir.write("garden/web.yaml", &web);
     let report = check(&dir);
-    assert!(report.contains("the pool is removed (garden/web.yaml:"), "{report}");
+    assert!(report.contains("with gardenlinux 2.0.0 (garden/web.yaml:"), "{report}");
     assert!(!report.contains("(live.yaml:"), "{report}");
 }
 

@@ -37,6 +37,6 @@ fn a_removal_has_no_effect_while_another_manager_owns_the_field() {
         assert_eq!(named, kept, "{report}");
         assert!(!report.contains("conflict"), "{report}");
         let keeps_pool = kept.is_some_and(|field| field.contains("batch"));
-        assert_eq!(report.contains("the pool is removed"), !keeps_pool, "{report}");
+        assert_eq!(report.contains("pool batch: removes"), !keeps_pool, "{report}");
     }
 }

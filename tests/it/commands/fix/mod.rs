@@ -1,6 +1,7 @@
 //! `lint --fix`: the effect of each fix, and which files are written. `property` checks that
 //! nothing else changes.
 
+mod controller_edits;
 mod corpus;
 mod dress;
 mod meaning;

@@ -108,6 +108,11 @@ fn cells_of_a_large_profile_match_the_json() {
         assert!(assert_shows_json(tab, dir.path(), "large.yaml") > 40);
         tab.eval("document.querySelector('[name=each]').click()");
         let rows = "document.querySelector('table[data-sheet]').tBodies[0].rows.length";
+        assert!(tab.eval(rows).as_u64().unwrap() < 400);
+        tab.eval("document.querySelector('.sheet-box').scrollTop = 1e6");
+        tab.wait_for_frame();
+        assert!(tab.eval(rows).as_u64().unwrap() > 40);
+        tab.eval("dispatchEvent(new Event('beforeprint'))");
         assert_eq!(tab.eval(rows), 400);
     });
 }
@@ -293,5 +298,88 @@ fn filters_match_names_as_displayed() {
             let columns = table["columns"].as_array().unwrap();
             assert!(!columns.is_empty(), "{}: {shown}", table["kind"]);
         }
+    });
+}
+
+/// Lists each machine type and version of the first table, and whether the cell counts as compatible.
+const PAIRS: &str = "(() => {
+    const table = document.querySelector('table[data-sheet]');
+    const images = [...table.querySelectorAll('.group')].flatMap(cell => Array(cell.colSpan).fill(cell.textContent));
+    const versions = [...table.tHead.rows[1].cells].map(cell => cell.querySelector('.names').textContent);
+    return [...table.tBodies[0].rows].flatMap(row => versions.map((version, at) => {
+        const cell = row.cells[row.cells.length - versions.length + at];
+        const isCompatible = cell.dataset.counts !== '0';
+        return [row.querySelector('.names').textContent, images[at], version, isCompatible].join(',');
+    })).sort();
+})()";
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn each_region_has_the_cells_of_the_command_line() {
+    let dir = Dir::new();
+    let file = "testdata/fixtures/regions/aws.yaml";
+    in_tab(|tab| {
+        tab.open_file(&page(&dir, &format!("table --format html {file}")));
+        let regions =
+            tab.eval("[...document.querySelector('[name=region]').options].map(o => o.value)");
+        let regions: Vec<String> = serde_json::from_value(regions).unwrap();
+        assert!(regions.len() > 3, "{regions:?}");
+        for region in &regions[1..] {
+            let args = ["table", "--format", "csv", "--expand", "--region", region, file];
+            let table = run_in(&root(), &args, "", &[]).stdout;
+            let select = |line: &str| {
+                let fields: Vec<&str> = line.split(',').collect();
+                [2, 5, 6, 8].map(|index| fields[index]).join(",")
+            };
+            let mut expected: Vec<String> = table.lines().skip(1).map(select).collect();
+            expected.sort();
+            tab.set_fragment(&format!("#each=1&region={region}"));
+            assert_eq!(tab.eval(PAIRS), json!(expected), "{region}");
+        }
+    });
+}
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn filters_take_patterns_and_survive_a_link() {
+    let dir = Dir::new();
+    in_tab(|tab| {
+        tab.open_file(&page(&dir, "table --format html testdata/fixtures/regions/aws.yaml"));
+        tab.set_fragment("#each=1&machine=m7g*&image=gardenlinux:3.0.0");
+        assert_eq!(tab.eval(PAIRS), json!(["m7g.large,gardenlinux,3.0.0,true"]));
+
+        tab.click("nav a[href='#zones']");
+        tab.wait_for_frame();
+        let address = tab.text("location.hash");
+        assert!(address.contains("machine=m7g*") && address.contains("section=zones"), "{address}");
+    });
+}
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn the_panel_stays_open_and_the_focus_stays_visible() {
+    let dir = large(400, 150);
+    let out = Dir::new();
+    in_tab(|tab| {
+        tab.open_file(&page_of(&out, dir.path(), &["table", "--format", "html", "large.yaml"]));
+        tab.set_fragment("#each=1");
+        tab.eval("document.querySelector('td[tabindex=\"0\"]').focus()");
+        for key in [["ArrowDown"; 35], ["ArrowUp"; 35]].concat().iter().take(65) {
+            tab.press(key);
+        }
+        let is_below_header = "document.activeElement.getBoundingClientRect().top + 1 >= \
+            document.querySelector('table[data-sheet]').tHead.getBoundingClientRect().bottom";
+        assert_eq!(tab.eval(is_below_header), true);
+
+        tab.press("Enter");
+        let is_open_after_click = |offset: i32| {
+            format!(
+                "(() => {{ const panel = document.querySelector('dialog'); \
+             const clientX = panel.getBoundingClientRect().left + {offset}; \
+             panel.dispatchEvent(new MouseEvent('click', {{clientX}})); return panel.open; }})()"
+            )
+        };
+        assert_eq!(tab.eval(&is_open_after_click(5)), true);
+        assert_eq!(tab.eval(&is_open_after_click(-5)), false);
     });
 }

@@ -2,6 +2,7 @@
 //!
 //! `--nocapture` prints the figures, and each mistake that falls short.
 
+mod commands;
 mod edits;
 mod embedded;
 mod embedding;

@@ -42,6 +42,7 @@ const CHECKS: &[(HazardKind, ShootCheck)] = &[
     (FailingNodes, nodes::check_sysctls),
     (FailingNodes, nodes::check_image_gc),
     (FailingNodes, nodes::check_volume_throughput),
+    (FailingNodes, nodes::check_stated_gpus),
     (FailingReconciliation, control_plane::check_minimums),
     (FailingReconciliation, control_plane::check_pod_security),
     (DisabledAddon, addons::check_nginx_ingress),

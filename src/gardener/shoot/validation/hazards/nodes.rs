@@ -2,7 +2,7 @@
 
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::quantity::Quantity;
-use crate::base::model::schema::extensions::aws;
+use crate::base::model::schema::extensions::{aws, gcp};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::kubelet::{DEFAULT_IMAGE_GC_HIGH, DEFAULT_IMAGE_GC_LOW};
@@ -250,6 +250,35 @@ pub(super) fn check_volume_throughput(context: &ValidationContext<'_, '_>) {
                 context.collector.isolate(|| flag_throughput(settings, find_volume));
             }
         });
+    }
+}
+
+/// Unless the capacity of a pool has GPUs, the extension asks Google Cloud for live migration.
+pub(super) fn check_stated_gpus(context: &ValidationContext<'_, '_>) {
+    let Some(catalog) = context.profile.filter(|_| context.request.provider == Some(gcp::NAME))
+    else {
+        return;
+    };
+    let check_pool = |pool: ShootField<'_>| {
+        let config = pool.find("providerConfig").filter(|config| !config.has("gpu"))?;
+        let stated = config.find("nodeTemplate.capacity.gpu")?;
+        let machine_type = pool.get("machine.type");
+        let gpus = catalog.find_machine(machine_type.text())?.machine_type.gpu.value.as_ref()?;
+        if stated.read().quantity().value?.sign() == 0 && gpus.sign() > 0 {
+            let predicate = format!(
+                "is 0, but machine type `{}` has GPUs. The extension then asks for live migration, \
+                 so Google Cloud rejects every new machine of the pool",
+                machine_type.text()
+            );
+            stated
+                .flag(Conflict, predicate)
+                .related(machine_type, "the pool's machine type")
+                .help(format!("set it to {gpus}"));
+        }
+        Some(())
+    };
+    for pool in context.new.workers.items() {
+        context.collector.isolate(|| check_pool(pool));
     }
 }
 

@@ -220,6 +220,14 @@ fn list_causes<'a>(
         label: "cause",
         text: describe_cause(cause, *pool),
         location: context.location(Some(cause.place)),
+        restates_edit: matches!(
+            cause.kind,
+            CauseKind::Added
+                | CauseKind::Removed
+                | CauseKind::Modified
+                | CauseKind::Value { .. }
+                | CauseKind::WithShoot
+        ),
     };
     let mut lines: Vec<EntryDetail> = causes[..shown].iter().map(describe).collect();
     if shown < causes.len() {

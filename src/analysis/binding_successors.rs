@@ -1,15 +1,16 @@
-//! Finds the existing CredentialsBinding with which maintenance replaces a Shoot's SecretBinding.
+//! Finds the CredentialsBinding with which maintenance replaces a Shoot's SecretBinding.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::bindings::BoundObject;
-use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject};
+use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject, literal};
 use crate::analysis::neighbors::references::ShootReference;
-use crate::gardener::shoot::validation::name_migrated_binding;
+use crate::gardener::shoot::validation::{BindingSuccessor, name_migrated_binding};
 
 /// What two bindings must have in common to be interchangeable.
 #[derive(PartialEq, Eq, Hash)]
@@ -30,8 +31,9 @@ impl<'a> BindingKey<'a> {
     }
 }
 
-/// Sets `reused_binding` for each Shoot whose SecretBinding has an equivalent in the snapshot.
-pub(crate) fn link_reused_bindings(snapshot: &Snapshot<'_>) {
+/// Sets `binding_successor` for each Shoot whose SecretBinding has an equivalent in the snapshot, or
+/// cannot get one.
+pub(crate) fn link_binding_successors(snapshot: &Snapshot<'_>) {
     let neighbors = LazyCell::new(|| {
         let files = [snapshot.input.files(), snapshot.context.files()].concat();
         Neighbors::new(snapshot.sources, &files, None)
@@ -42,14 +44,39 @@ pub(crate) fn link_reused_bindings(snapshot: &Snapshot<'_>) {
         let shoot = InputObject::from(item);
         if shoot.get(reference.path).is_set()
             && let Some(binding) = neighbors.resolve(shoot, reference)
-            && let Some(key) = BindingKey::read(binding)
-            && let Some(names) = equivalents.get(&key)
-            && let Some(name) =
-                names.get(name_migrated_binding(binding.name).as_str()).or_else(|| names.first())
+            && let Some(successor) = find_successor(binding, &equivalents, &neighbors)
         {
-            item.reused_binding.get_or_init(|| Arc::new((*name).to_owned()));
+            item.binding_successor.get_or_init(|| Arc::new(successor));
         }
     }
+}
+
+impl DecodedObject<'_> {
+    pub(crate) fn find_binding_successor(&self) -> &BindingSuccessor {
+        self.binding_successor.get().map_or(&BindingSuccessor::Created, |successor| successor)
+    }
+}
+
+fn find_successor<'a>(
+    binding: InputObject<'a>,
+    equivalents: &HashMap<BindingKey<'a>, BTreeSet<&'a str>>,
+    neighbors: &Neighbors<'a>,
+) -> Option<BindingSuccessor> {
+    let key = BindingKey::read(binding)?;
+    let migrated = name_migrated_binding(binding.name);
+    let namesake = [&neighbors.manifests, &neighbors.stored]
+        .into_iter()
+        .find_map(|index| index.find(CREDENTIALS_BINDING, binding.namespace, &migrated).first());
+    if let Some(namesake) = namesake {
+        let is_equivalent = BindingKey::read(*namesake)? == key;
+        let existing = BindingSuccessor::Existing(migrated);
+        return Some(if is_equivalent { existing } else { BindingSuccessor::Impossible });
+    }
+    if let Some(name) = equivalents.get(&key).and_then(BTreeSet::first) {
+        return Some(BindingSuccessor::Existing((*name).to_owned()));
+    }
+    // A CredentialsBinding has only one provider type.
+    literal(binding.get("provider.type"))?.contains(',').then_some(BindingSuccessor::Impossible)
 }
 
 fn group_credentials_bindings<'a>(

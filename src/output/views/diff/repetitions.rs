@@ -1,0 +1,34 @@
+//! Leaves out what the timeline and the nodes only repeat. `--expand` skips this.
+
+use std::collections::{HashMap, HashSet};
+
+use super::report::ChangeReport;
+use super::status::EntryMarker;
+use super::timeline::TimelineTable;
+use crate::compare::verdict::Category;
+
+impl ChangeReport {
+    pub(crate) fn drop_repetitions(&mut self) {
+        let steps = self.entries.iter().filter(|entry| entry.section == Category::Nodes).count();
+        if self.timeline.repeats_steps(steps) {
+            self.timeline = TimelineTable::default();
+        }
+        let mut edits: HashMap<&str, usize> = HashMap::new();
+        for entry in self.entries.iter().filter(|entry| entry.section == Category::Routine) {
+            *edits.entry(&entry.object).or_default() += 1;
+        }
+        // Of several edits to an object, the cause says which one has the effect.
+        let evident = self.entries.iter().filter(|entry| {
+            entry.section == Category::Routine
+                && (entry.marker != EntryMarker::Changed || edits[entry.object.as_str()] == 1)
+        });
+        let evident: HashSet<String> = evident.map(|entry| entry.location.clone()).collect();
+        for entry in &mut self.entries {
+            entry.details.retain(|detail| {
+                !detail.restates_edit
+                    || detail.location.is_empty()
+                    || !evident.contains(&detail.location)
+            });
+        }
+    }
+}
