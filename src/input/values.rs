@@ -110,7 +110,7 @@ pub(crate) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
     if unit.is_empty() && (1..4).contains(&digits) {
         return Err(ValueError::syntax(format!("missing time unit, as in `{number}d`"), expected));
     }
-    if number.is_empty() || unit.len() != 1 || !unit.starts_with(is_letter) {
+    if number.is_empty() || unit.is_empty() || !unit.chars().all(is_letter) {
         return Time::parse_now(text)
             .map(TimeArg::At)
             .map_err(|error| ValueError::syntax(error, expected));

@@ -548,7 +548,10 @@ fn compare_documents(case: &Value) -> Result<(), String> {
     for (index, wanted) in wanted.iter().enumerate() {
         let document = documents.get(index).ok_or(format!("document {index} is missing"))?;
         if wanted.get("error").is_some() {
-            if document.readable() {
+            // A template is read with its placeholders, and a finding says so.
+            let mut findings = by_document.get(&index).into_iter().flatten();
+            let is_template = findings.any(|finding| finding.rule == "yaml/unrendered-template");
+            if document.readable() && !is_template {
                 return Err(format!("document {index} is no YAML for kubectl, but was read"));
             }
             return Ok(());

@@ -484,9 +484,11 @@ fn reports_invalid_requests() {
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?}");
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
     }
-    for (notice, output) in
-        [("900000d", "900000d is more than a thousand years"), ("12y", "unknown time unit `y`")]
-    {
+    for (notice, output) in [
+        ("900000d", "900000d is more than a thousand years"),
+        ("12y", "unknown time unit `y`"),
+        ("3mo", "unknown time unit `mo`"),
+    ] {
         let ran = dir.run_invalid(&["retire", "kubernetes", "1.32.3", "--notice", notice]);
         assert_eq!(ran.exit.code(), 2, "{notice}");
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);

@@ -89,7 +89,7 @@ impl CheckReport {
     /// Moves the number of Shoots from the `coverage` to the `totals`, if the line has room for it.
     fn join_footer(&self, totals: String, coverage: &mut Vec<String>) -> String {
         let [fleet] = self.fleets.as_slice() else { return totals };
-        let line = format!("{totals}; {}", fleet.counts);
+        let line = format!("{}; {totals}", fleet.counts);
         if self.expand
             || line.chars().count() > MAX_FOOTER_WIDTH
             || !coverage.starts_with(&self.describe_shoots())
