@@ -34,7 +34,7 @@ jobs:
         run: |
           version=$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml | head -1)
           test "$GITHUB_REF_NAME" = "v$version"
-          grep -F "## [$version]" CHANGELOG.md
+          grep -Fx "## $version" CHANGELOG.md
 
   # All tests, and advisories on the day of the release.
   ci:
@@ -201,7 +201,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           # The section of this version, without its heading.
-          awk -v heading="## [${GITHUB_REF_NAME#v}]" 'index($0, "## [") == 1 { on = index($0, heading) == 1; next } on' CHANGELOG.md > notes.md
+          awk -v heading="## ${GITHUB_REF_NAME#v}" '/^## / { on = $0 == heading; next } on' CHANGELOG.md > notes.md
           gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md out/*
 
   pypi:
