@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
 use super::question::render_with_edits;
-use super::texts::ParsedData;
+use super::texts::{DataText, ParsedData};
 use super::vocabulary::list_actions;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
@@ -117,7 +117,7 @@ pub(crate) fn render_marked_guesses(
     let built = rendering.data.iter().filter(|data| data.extent != DataExtent::Parts);
     for data in built.filter(|data| !rendering.is_helm && has_file(guesses, data.file)) {
         let parsed = ParsedData::new(sources.get(data.file));
-        let texts = parsed.list_texts(data, false).into_iter().filter(|text| text.is_editable());
+        let texts = parsed.list_texts(data, false).into_iter().filter(DataText::is_editable);
         let spans: Vec<Span> = texts.map(|text| text.document.tree.span(text.root)).collect();
         places.retain(|place| {
             place.file != data.file || spans.iter().any(|span| span.to(place.span) == *span)

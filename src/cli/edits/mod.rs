@@ -511,7 +511,7 @@ fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'
         for warning in &edits.warnings {
             match warning {
                 WarningLine::Message(message) | WarningLine::Count(message) => {
-                    io.complain(&format!("{prefix}{message}"))
+                    io.complain(&format!("{prefix}{message}"));
                 }
                 WarningLine::Verdict(verdict) if are_equal && plans.len() > 1 => {
                     io.complain(&format!("in each of {} landscapes: {verdict}", plans.len()));

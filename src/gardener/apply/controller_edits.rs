@@ -34,7 +34,7 @@ impl ControllerEdit {
     }
 
     pub(crate) fn is_seed(&self) -> bool {
-        self.path == FieldPath::from(SEED)
+        self.path == SEED
     }
 }
 

@@ -57,8 +57,7 @@ pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) 
         let readers = inputs.iter().filter(|files| files.contains(&finding.place.file));
         if !landscapes.is_empty() && readers.count() > landscapes.len() {
             let names = landscapes.iter().map(|index| outcome.landscapes[*index].name.clone());
-            finding.message +=
-                &format!(" (only in {})", join_truncated(&Vec::from_iter(names), 3, 4));
+            finding.message += &format!(" (only in {})", join_truncated(names, 3, 4));
         }
         if files.insert(finding.place.file) {
             outcome.files.push(finding.place.file);

@@ -36,7 +36,6 @@ pub(super) fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
         .stdin(Stdio::null());
     let inherited = std::env::vars_os().filter(|(name, _)| name == "PATH" || name == "GOGC");
     let output = command.env_clear().envs(inherited).output().unwrap();
-    eprint!("{}", String::from_utf8_lossy(&output.stderr));
     (output.status.success(), String::from_utf8(output.stdout).unwrap())
 }
 
