@@ -1,15 +1,14 @@
 //! Chooses the line in a renderer's inputs that a rendered value comes from.
 
-use super::quoting::QUOTES;
-use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::{DataExtent, DataFile};
 use std::cmp::Reverse;
 use std::path::Path;
 
 use super::files::FileCache;
 use super::guesses::{Guess, SAME_KEY_SCORE, list_in_file};
 use super::index::SourceScalar;
-use super::rendered_value::{RenderedValue, Word};
+use super::rendered_value::{QUOTES, RenderedValue, Word};
+use crate::base::sort::StableSort as _;
+use crate::base::source::rendering::{DataExtent, DataFile};
 use crate::base::source::{FileChange, FileId, Place, Source, Span};
 
 /// Shorter values are too common to be recognized under a different key, or as part of another.

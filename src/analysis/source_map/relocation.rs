@@ -2,7 +2,7 @@
 
 use super::empty_data::explain_empty_data;
 use super::origins::start_of;
-use super::trials::Effort;
+use super::trials::{Effort, FindingOrigin};
 use super::{Reach, SourceMap};
 use crate::base::finding::{Finding, Fix, Label};
 use crate::base::secrets::LocatedValue;
@@ -10,13 +10,6 @@ use crate::base::source::{FileId, Place};
 
 /// Ends the message of a finding whose position no render could test.
 const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
-
-#[derive(Clone, Copy)]
-pub(super) struct FindingOrigin {
-    pub place: Place,
-    /// Whether the line only resembles the rendered text.
-    pub is_guess: bool,
-}
 
 impl SourceMap<'_> {
     /// Like [`Self::relocate_finding`]. The summary has no position, and so says nothing about a guess.

@@ -7,6 +7,8 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Tree, TreeStep};
 
+pub(super) const QUOTES: [char; 2] = ['"', '\''];
+
 /// A name with more parts than this is only recognized as a whole.
 const MAX_NAME_PARTS: usize = 8;
 

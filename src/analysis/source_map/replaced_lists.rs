@@ -1,7 +1,7 @@
 //! Explains that something is missing because values or a merge patch replace a whole list.
 
 use super::SourceMap;
-use super::quoting::QUOTES;
+use super::rendered_value::QUOTES;
 use super::rendered_value::find_scalar_value;
 use crate::analysis::messages::quoted;
 use crate::analysis::probes::texts::{DataText, ParsedData};

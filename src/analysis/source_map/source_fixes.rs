@@ -2,9 +2,9 @@
 
 use super::SourceMap;
 use super::probed::{find_scalar, find_surroundings};
-use super::quoting::QUOTES;
-use super::relocation::FindingOrigin;
+use super::rendered_value::QUOTES;
 use super::trials::Effort;
+use super::trials::FindingOrigin;
 use crate::base::finding::{Edit, Finding, Fix};
 use crate::base::source::{FileId, Place, Span};
 use crate::base::yaml::{self, NodeValue};

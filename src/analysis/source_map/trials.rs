@@ -3,7 +3,6 @@
 use super::SourceMap;
 use super::origins::OriginSearch;
 use super::probed::find_surroundings;
-use super::relocation::FindingOrigin;
 use super::rendered_value::{RenderedValue, find_scalar_value};
 use crate::analysis::probes::markers::render_marked_guesses;
 use crate::base::finding::{Finding, Severity};
@@ -34,6 +33,13 @@ impl Effort {
     pub(super) fn for_rule(finding: &Finding) -> Self {
         if finding.severity == Severity::Note { Self::Strings } else { Self::Trials }
     }
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct FindingOrigin {
+    pub place: Place,
+    /// Whether the line only resembles the rendered text.
+    pub is_guess: bool,
 }
 
 /// What the renders have shown about some guesses.

@@ -159,6 +159,7 @@ pub struct MachineType<'t> {
 pub struct MachineTypeStorage<'t> {
     pub at: Span,
     pub storage_type: Spanned<&'t str>,
+    pub class: Spanned<&'t str>,
     /// `size`, in bytes.
     pub size: Spanned<Option<Quantity>>,
     /// `minSize`, in bytes.
@@ -449,6 +450,7 @@ impl<'t> MachineType<'t> {
             storage: node.field("storage").object(|node| MachineTypeStorage {
                 at: node.at(),
                 storage_type: node.field("type").string(),
+                class: node.field("class").string(),
                 size: node.field("size").quantity(),
                 min_size: node.field("minSize").quantity(),
                 has_size: node.field("size").is_set(),

@@ -2,6 +2,7 @@
 //! entries of its parent, and stores only those that it adds or overrides.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::hash::{BuildHasher, Hash};
 use std::ops::{Index, Range};
 use std::sync::{Arc, OnceLock};
@@ -26,7 +27,7 @@ pub(crate) trait Matchable {
 }
 
 /// Cloning it copies only the entries that were replaced or added since it was built.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct SharedList<T> {
     shared: Arc<SharedEntries<T>>,
     /// By position among the shared entries.
@@ -35,8 +36,15 @@ pub struct SharedList<T> {
     added_names: NameIndex,
 }
 
+/// Shows only the entries, so that equal lists look the same.
+impl<T: fmt::Debug> fmt::Debug for SharedList<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.iter()).finish()
+    }
+}
+
 /// The indexes hold positions instead of references, which keeps the list covariant.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct SharedEntries<T> {
     entries: Vec<T>,
     names: OnceLock<NameIndex>,
@@ -49,7 +57,7 @@ struct SharedEntries<T> {
 }
 
 /// The position of the first entry with each name.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 struct NameIndex {
     positions: HashTable<usize>,
     hasher: RandomState,

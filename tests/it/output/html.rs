@@ -49,8 +49,9 @@ fn read_rows(page: &str, index: usize) -> (Vec<ShownRow>, Vec<&str>) {
     const CLASSES: &str = "yes|expired|mixed|no|gap|wrong|hole";
     let table =
         format!(r#"(?s)<table class="sheet" data-sheet="{index}"[^>]*>.*?<tbody>(.*?)</tbody>"#);
-    let [body] = all(&table, page)[..] else {
-        panic!("one table {index}");
+    // The templates after it have the tables of single regions.
+    let [body, ..] = all(&table, page)[..] else {
+        panic!("no table {index}");
     };
     let read = |row: &str| {
         let cells = all(&format!(r#"(?s)<td class="(?:{CLASSES})"[^>]*>(.*?)</td>"#), row);

@@ -27,7 +27,7 @@ pub(super) fn validate_countable_pools(context: &ValidationContext<'_, '_>) {
                 let name = pool.get("name").text();
                 field
                     .flag(Conflict, format!("{problem}, so the Quota `{quota}` of the binding cannot count pool `{name}`"))
-                    .help("give the pool a `volume` whose type has the class `standard` or `premium`");
+                    .help("choose a `volume` or a machine type whose storage has the class `standard` or `premium`");
             }
         });
     }
@@ -40,7 +40,11 @@ fn find_obstacle<'a>(
     let machine = catalog.find_machine(pool.get("machine.type").text())?.machine_type;
     let volume = pool.get("volume");
     match &machine.storage {
-        Some(storage) if storage.has_size || volume.is_set() => None,
+        Some(storage) if storage.has_size || volume.is_set() => {
+            let problem = "names a type whose `storage.class` is neither `standard` nor `premium`";
+            (!COUNTED_CLASSES.contains(&storage.class))
+                .then(|| (pool.get("machine.type"), problem.to_owned()))
+        }
         _ if !volume.is_set() => {
             Some((volume, "is missing, and the machine type has no `storage.size`".to_owned()))
         }

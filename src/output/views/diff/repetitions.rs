@@ -1,6 +1,7 @@
 //! Leaves out what the timeline and the nodes only repeat. `--expand` skips this.
 
 use std::collections::{HashMap, HashSet};
+use std::iter::once;
 
 use super::report::ChangeReport;
 use super::status::EntryMarker;
@@ -22,7 +23,8 @@ impl ChangeReport {
             entry.section == Category::Routine
                 && (entry.marker != EntryMarker::Changed || edits[entry.object.as_str()] == 1)
         });
-        let evident: HashSet<String> = evident.map(|entry| entry.location.clone()).collect();
+        let evident = evident.flat_map(|entry| once(&entry.location).chain(&entry.other_locations));
+        let evident: HashSet<String> = evident.cloned().collect();
         for entry in &mut self.entries {
             entry.details.retain(|detail| {
                 !detail.restates_edit
