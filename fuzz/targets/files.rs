@@ -399,6 +399,10 @@ fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
         if !diff.unreadable.is_empty() || diff.refused.iter().any(is_repeated) {
             return None;
         }
+        // A version that the API server drops is never added, but the reverse diff removes it.
+        if diff.objects.iter().any(|object| object.drops_versions()) {
+            return None;
+        }
         let mut findings =
             DiffSummary { objects: BTreeSet::new(), changed: 0, entries: BTreeSet::new() };
         for object in &diff.objects {

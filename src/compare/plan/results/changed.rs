@@ -143,6 +143,12 @@ impl<'a> ChangedObject<'a> {
         self.origin.unwrap_or_else(|| self.item.name_at())
     }
 
+    /// Whether the API server drops a version that the change adds to a NamespacedCloudProfile.
+    #[must_use]
+    pub fn drops_versions(&self) -> bool {
+        self.overrides.dropped.has_versions()
+    }
+
     pub(crate) fn is_shoot(&self) -> bool {
         self.item.object.kind == ObjectKind::Shoot
     }
