@@ -77,13 +77,17 @@ impl<'a> ChangeMerger<'a> {
     }
 
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
-    /// its `own` entries remain in `child`.
+    /// its `own` entries remain in `child`. `own_types` are the machine types that it defines.
     pub(crate) fn take_inherited(
         &mut self,
         child: &mut Vec<Impact<'a>>,
         own: impl Fn(&Impact<'a>) -> bool,
+        own_types: &BTreeSet<&str>,
     ) {
         for change in std::mem::take(child) {
+            if change.kind() == ImpactKind::Stuck && self.extend_dead_end(&change, own_types) {
+                continue;
+            }
             let Some(change) = self.add_if(change, is_per_pool) else {
                 continue;
             };
@@ -96,6 +100,23 @@ impl<'a> ChangeMerger<'a> {
                 child.push(change);
             }
         }
+    }
+
+    /// Adds the pools and `own_types` of a project's dead end to the parent's, if that has the same
+    /// inherited machine types. Returns whether it has.
+    fn extend_dead_end(&mut self, impact: &Impact<'a>, own_types: &BTreeSet<&str>) -> bool {
+        let mut key = merge_key(impact);
+        for cause in key.causes.iter_mut().filter(|cause| **cause == ImpactCause::ChangedParent) {
+            *cause = ImpactCause::ChangedLists;
+        }
+        key.causes.dedup();
+        let own = Vec::from_iter(key.machine_types.extract_if(.., |name| own_types.contains(name)));
+        let Some(known) = self.by_key.get(&key).map(|index| &mut self.changes[*index]) else {
+            return false;
+        };
+        known.machine_types.extend(own);
+        known.pools.extend(&impact.pools);
+        true
     }
 
     pub(super) fn add(&mut self, impact: Impact<'a>) {
@@ -133,7 +154,7 @@ impl<'a> ChangeMerger<'a> {
     /// Returns the merged impacts in report order.
     pub(crate) fn finish(mut self) -> Vec<Impact<'a>> {
         for change in &mut self.changes {
-            if is_per_pool(change) {
+            if is_per_pool(change) || change.kind() == ImpactKind::Stuck {
                 deduplicate_names(change);
             } else if change.is_reordering() {
                 self.machine_types.extend(std::mem::take(&mut change.machine_types));

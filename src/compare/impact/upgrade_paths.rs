@@ -1,11 +1,12 @@
 //! Reports versions that lose or regain an upgrade path, whether or not a Shoot uses them.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::causes::ProfileComparison;
 use crate::compare::impact::{
@@ -19,17 +20,17 @@ use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
 type DeadEndKey<'a> = (ImpactEntryKind, &'a str, &'a str, UpdateFailure, bool);
 
 /// When a version runs out of upgrade paths, and for which pools.
-#[derive(PartialEq)]
 struct DeadEnd<'a> {
     date: Option<Time>,
     pools: Vec<PoolSelector<'a>>,
 }
 
 /// Selects worker pools by Kubernetes version (empty means all) and machine type.
-#[derive(Default, PartialEq)]
+#[derive(Default)]
 struct PoolSelector<'a> {
     kubernetes: BTreeSet<&'a str>,
-    machines: BTreeSet<&'a str>,
+    /// Positions in the revision's list.
+    machines: Vec<usize>,
 }
 
 impl<'a> DeadEnd<'a> {
@@ -46,7 +47,7 @@ impl<'a> DeadEnd<'a> {
     fn find_date(
         &self,
         list: ImpactEntryKind,
-        machine_types: &BTreeSet<&str>,
+        machine_types: &BTreeSet<usize>,
     ) -> Option<ChangeValue> {
         if list != ImpactEntryKind::KubernetesVersion && machine_types.is_empty() {
             return None;
@@ -125,6 +126,7 @@ fn compare_dead_ends<'a>(
         (ImpactEntryKind, &'a str, Option<&'a str>),
         Vec<ImpactCause>,
     > = HashMap::new();
+    let positions = LazyCell::new(|| pair_machine_types(old, new));
     for key in keys {
         let (list, image, version, failure, in_place) = *key;
         let listed_before = find_version(old, list, image, version);
@@ -133,34 +135,37 @@ fn compare_dead_ends<'a>(
         let Some(listed) = listed else { continue };
         let was = before.get(key);
         let is = after.get(key);
-        if was == is {
-            continue;
-        }
         let new_version = listed_before.is_none();
-        // Adding or removing a machine type is not a change of this version.
-        let in_both = |name: &&'a str| {
-            new_version || (old.has_machine_type(name) && new.has_machine_type(name))
-        };
-        let machines = |dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
+        let machines = |side: Side, dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| {
             let pools = pools.iter().filter_map(|index| dead_end?.pools.get(*index));
-            pools.flat_map(|pools| pools.machines.iter().copied()).filter(in_both).collect()
+            let paired =
+                pools.flat_map(|pools| &pools.machines).map(|index| positions[side][*index]);
+            // Adding, removing or retiring a machine type is not a change of this version.
+            let kept = paired.filter(|position| new_version || position.old.is_some());
+            let kept = kept.filter_map(|position| position.new);
+            BTreeSet::from_iter(kept.filter(|index| new.matcher.machines()[*index].is_usable()))
         };
         for (kubernetes, pools) in group_kubernetes_versions(&shared, Revisions::new(was, is)) {
-            let types_before = machines(was, &pools.old);
-            let types = machines(is, &pools.new);
+            let types_before = machines(Side::Old, was, &pools.old);
+            let types = machines(Side::New, is, &pools.new);
             let date_before = was.and_then(|dead_end| dead_end.find_date(list, &types_before));
-            let date_after = is.and_then(|dead_end| dead_end.find_date(list, &types));
+            let mut date_after = is.and_then(|dead_end| dead_end.find_date(list, &types));
             if (&date_before, &types_before) == (&date_after, &types) {
                 continue;
             }
-            let affected: Vec<&'a str> =
-                if date_before == date_after && types.difference(&types_before).next().is_some() {
-                    types.difference(&types_before).copied().collect()
-                } else if date_after.is_some() {
-                    types.into_iter().collect()
-                } else {
-                    types_before.into_iter().collect()
-                };
+            let affected = if date_before == date_after && types.is_subset(&types_before) {
+                // The remaining machine types had no upgrade path before either.
+                date_after = None;
+                &types_before - &types
+            } else if date_before == date_after {
+                &types - &types_before
+            } else if date_after.is_some() {
+                types
+            } else {
+                types_before
+            };
+            let affected =
+                Vec::from_iter(affected.iter().map(|index| *new.machine_type(*index).name));
             let lifecycle_changed = listed_before
                 .is_some_and(|before| lifecycle_timeline(before) != lifecycle_timeline(listed));
             let causes = if lifecycle_changed {
@@ -169,7 +174,7 @@ fn compare_dead_ends<'a>(
                 vec![ImpactCause::ChangedLists]
             } else {
                 // Finding causes is expensive, so the first machine type represents the rest.
-                let group = (list, image, affected.first().copied());
+                let group = (list, image, affected.iter().copied().min());
                 causes_by_group
                     .entry(group)
                     .or_insert_with(|| match list {
@@ -196,6 +201,16 @@ fn compare_dead_ends<'a>(
         }
     }
     changes
+}
+
+/// Returns, for each machine type of each revision, the position of its name in both.
+fn pair_machine_types(
+    old: &ProfileRevision<'_>,
+    new: &ProfileRevision<'_>,
+) -> Revisions<Vec<Revisions<Option<usize>>>> {
+    let lists = Revisions::new(&old.spec().machine_types.value, &new.spec().machine_types.value);
+    let locate = |name: &str| lists.map(|list| list.position(name));
+    lists.map(|list| list.iter().map(|entry| locate(*entry.name)).collect())
 }
 
 /// The images whose upgrade paths may differ. Computing those is expensive.
@@ -256,11 +271,8 @@ fn index_dead_ends<'a>(
                 let image = *entry.image.name;
                 let version = *entry.version.version();
                 let list = ImpactEntryKind::ImageVersion;
-                let name = |index| *revision.machine_type(index).name;
-                let selector = PoolSelector {
-                    kubernetes: kubernetes.into_iter().collect(),
-                    machines: machines.into_iter().map(name).collect(),
-                };
+                let selector =
+                    PoolSelector { kubernetes: kubernetes.into_iter().collect(), machines };
                 ((list, image, version, dead_end.fault, in_place), selector)
             }
         };

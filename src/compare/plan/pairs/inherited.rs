@@ -52,7 +52,8 @@ pub(crate) fn merge_into_parents<'m, 'p>(
                 project_losses.push(loss);
             }
             let entries = child_entries(object.item);
-            merger.take_inherited(&mut object.impacts, |change| entries.is_involved_in(change));
+            let is_own = |change: &Impact<'_>| entries.is_involved_in(change);
+            merger.take_inherited(&mut object.impacts, is_own, &entries.types);
             let risks = std::mem::take(&mut object.risks);
             let updates = std::mem::take(&mut object.updates);
             let releases = std::mem::take(&mut object.releases);
