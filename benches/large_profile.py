@@ -51,7 +51,8 @@ WITH_JSON = {
 }
 COMMANDS = {
     **WITH_JSON,
-    **{f"{name}, JSON": f"{arguments} -f json" for name, arguments in WITH_JSON.items()},
+    # A patch has no JSON form.
+    **{f"{name}, JSON": arguments.replace(" --diff", "") + " -f json" for name, arguments in WITH_JSON.items()},
     "report": "report -o ../site",
     "Tab": "-- cpcap match --machine-type m1",
     "lsp": "lsp --check",

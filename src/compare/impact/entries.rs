@@ -30,8 +30,8 @@ pub(super) fn compare_entries<'a>(
 ) {
     let regions = new.spec().regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions.filter(|name| old.offer.region(name).is_some()).collect();
-    let before = index_entries(old.spec(), edits, &in_both);
-    let after = index_entries(new.spec(), edits, &in_both);
+    let before = index_entries(old.spec(), new.spec(), edits, &in_both);
+    let after = index_entries(new.spec(), old.spec(), edits, &in_both);
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
             let mut impact = build_entry_change(ImpactDetail::Removed, *key);
@@ -86,9 +86,10 @@ fn build_entry_change<'a>(
     change
 }
 
-/// Leaves out entries that the edits cannot reach.
+/// Leaves out entries that the edits cannot reach, and the machine types that the `other` revision has too.
 fn index_entries<'p, 'a>(
     profile: &'p CloudProfile<'a>,
+    other: &CloudProfile<'_>,
     edits: &ProfileEdits<'_>,
     in_both: &BTreeSet<&str>,
 ) -> BTreeMap<(ImpactEntryKind, (&'a str, &'a str)), ListedEntry<'p, 'a>> {
@@ -108,10 +109,10 @@ fn index_entries<'p, 'a>(
             add(Kind::ImageVersion, *image.name, entry.version, Some(entry));
         }
     }
-    for machine_type in
-        profile.machine_types.iter().filter(|entry| edits.may_change_entry(*entry.name))
-    {
-        add(Kind::MachineType, "", machine_type.name, None);
+    for name in profile.machine_types.iter().map(|entry| entry.name) {
+        if edits.may_change_entry(*name) && other.machine_types.position(*name).is_none() {
+            add(Kind::MachineType, "", name, None);
+        }
     }
     for volume_type in profile.volume_types.iter() {
         add(Kind::VolumeType, "", volume_type.name, None);

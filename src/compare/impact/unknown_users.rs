@@ -58,7 +58,7 @@ fn list_typical_users<'a>(
     else {
         return Vec::new();
     };
-    let classes = profile.matcher.list_machine_classes(|_| true);
+    let classes = profile.matcher.list_machine_classes();
     let users = classes.iter().filter(|class| profile.is_compatible(class.indices[0], index)).map(
         |class| {
             let pool = build_typical_pool(class.first, (name, version));

@@ -78,15 +78,19 @@ impl<'c> HardwareIndex<'c> {
         profile: &CloudProfile<'_>,
         types: &[&MachineType<'_>],
     ) -> Vec<IgnoredColumn<'c>> {
+        let mut listed = types.to_vec();
+        listed.retain(|machine_type| catalog.types.contains_key(*machine_type.name));
         let sizes = Size::ALL.into_iter().filter_map(|size| {
-            find_wrong_unit(catalog, size, types).or_else(|| {
+            find_wrong_unit(catalog, size, &listed).or_else(|| {
+                // Only for GPUs does a missing row say something.
+                let types = if size == Size::Gpu { types } else { &listed };
                 let compare =
                     |machine_type: &MachineType<'_>| self.compare_size(catalog, size, machine_type);
                 find_disputed_column(catalog, ColumnSubject::Size(size), types, compare)
             })
         });
         let subject = ColumnSubject::Feature(PROCESSOR.name.to_owned());
-        let architecture = find_disputed_column(catalog, subject, types, |machine_type| {
+        let architecture = find_disputed_column(catalog, subject, &listed, |machine_type| {
             self.compare_architecture(catalog, profile, machine_type)
         });
         let capabilities = self.mappings.iter().filter_map(|mapping| {
@@ -94,7 +98,7 @@ impl<'c> HardwareIndex<'c> {
             let compare = |machine_type: &MachineType<'_>| {
                 self.compare_capability(catalog, mapping, machine_type)
             };
-            find_disputed_column(catalog, subject, types, compare)
+            find_disputed_column(catalog, subject, &listed, compare)
         });
         sizes.chain(architecture).chain(capabilities).collect()
     }

@@ -20,6 +20,9 @@ impl MachineClassId {
     }
 }
 
+/// The positions of some machine types, by class.
+pub(super) type ClassMembers = Vec<Vec<usize>>;
+
 /// The members of a class.
 pub(crate) struct Class<'m, T, Id> {
     /// The `class` of all members. Classes that were split by a further key share it.
@@ -66,25 +69,40 @@ impl<'a, 't> Matcher<'a, 't> {
         classify(versions, indices, |index| (versions[index].class, split(index)))
     }
 
-    /// Returns the classes of the machine types that satisfy `filter`, ordered by ID.
-    pub(crate) fn list_machine_classes(
-        &self,
-        filter: impl Fn(&IndexedMachineType<'a, 't>) -> bool,
-    ) -> Vec<MachineClass<'_, 't>> {
-        let machines = self.machines();
-        let mut members = vec![Vec::new(); self.machine_classes()];
-        for (index, machine) in machines.iter().enumerate().filter(|(_, machine)| filter(machine)) {
-            members[machine.class.0].push(index);
-        }
-        let classes = self.machine_class_ids().zip(members).filter_map(|(id, indices)| {
-            Some(Class { id, first: &machines[*indices.first()?], indices, entries: machines })
-        });
-        classes.collect()
+    /// Returns the classes of all machine types, ordered by ID.
+    pub(crate) fn list_machine_classes(&self) -> Vec<MachineClass<'_, 't>> {
+        self.build_classes(self.list_members(|_| true))
     }
 
     /// Returns the classes of the machine types that new worker pools can use, ordered by ID.
     pub(crate) fn list_usable_classes(&self) -> Vec<MachineClass<'_, 't>> {
-        self.list_machine_classes(IndexedMachineType::is_usable)
+        let list = || self.list_members(IndexedMachineType::is_usable);
+        self.build_classes(self.usable_members.get_or_init(list).clone())
+    }
+
+    /// Returns the classes of the other machine types, ordered by ID.
+    pub(crate) fn list_unusable_classes(&self) -> Vec<MachineClass<'_, 't>> {
+        let list = || self.list_members(|machine| !machine.is_usable());
+        self.build_classes(self.unusable_members.get_or_init(list).clone())
+    }
+
+    fn list_members(&self, filter: fn(&IndexedMachineType<'a, 't>) -> bool) -> ClassMembers {
+        let mut members = vec![Vec::new(); self.machine_classes()];
+        for (index, machine) in self.machines.iter().enumerate() {
+            if filter(machine) {
+                members[machine.class.0].push(index);
+            }
+        }
+        members
+    }
+
+    /// Leaves out the classes without members.
+    fn build_classes(&self, members: ClassMembers) -> Vec<MachineClass<'_, 't>> {
+        let machines = self.machines();
+        let classes = self.machine_class_ids().zip(members).filter_map(|(id, indices)| {
+            Some(Class { id, first: &machines[*indices.first()?], indices, entries: machines })
+        });
+        classes.collect()
     }
 
     /// Returns the flavors of one version of each class.

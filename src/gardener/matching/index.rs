@@ -1,6 +1,6 @@
 //! Builds a [`Matcher`], with one encoding for all entries that have equal capabilities.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::OnceLock;
 
 use super::{
@@ -27,6 +27,8 @@ impl<'a, 't> Matcher<'a, 't> {
             machines,
             versions,
             machine_classes,
+            usable_members: OnceLock::new(),
+            unusable_members: OnceLock::new(),
             version_classes,
             results: answers,
             worker_results: Vec::new(),
@@ -52,8 +54,9 @@ fn index_machine_types<'a, 't>(
     for (index, machine_type) in machine_types.iter().enumerate() {
         let nth =
             if has_duplicates { count_occurrence(&mut occurrences, *machine_type.name) } else { 1 };
+        let is_usable = machine_type.usable.value != Some(false);
         if let Some(equal) = machines.get(machine_types.first_equal(index)) {
-            machines.push(IndexedMachineType { machine_type, nth, ..equal.clone() });
+            machines.push(IndexedMachineType { machine_type, nth, is_usable, ..equal.clone() });
             continue;
         }
         let row = layout.machine_row(&machine_type.capabilities);
@@ -62,7 +65,14 @@ fn index_machine_types<'a, 't>(
             representatives.push(index);
             MachineClassId(representatives.len() - 1)
         });
-        machines.push(IndexedMachineType { machine_type, nth, row, architecture, class });
+        machines.push(IndexedMachineType {
+            machine_type,
+            nth,
+            row,
+            architecture,
+            class,
+            is_usable,
+        });
     }
     (machines, representatives)
 }
@@ -77,10 +87,15 @@ fn index_versions<'a, 't>(
     let mut classes = HashMap::new();
     let mut representatives = Vec::new();
     let mut versions: Vec<IndexedImageVersion<'a, 't>> = Vec::new();
-    for (image_index, image) in profile.machine_images.iter().enumerate() {
+    let images = &profile.machine_images;
+    let mut names = HashSet::new();
+    let has_duplicates =
+        images.iter().any(|image| !names.insert(*image.name) || image.versions.has_duplicates());
+    for (image_index, image) in images.iter().enumerate() {
         let start = versions.len();
         for (version_index, version) in image.versions.iter().enumerate() {
-            let nth = count_occurrence(&mut occurrences, (*image.name, *version.version()));
+            let name = (*image.name, *version.version());
+            let nth = if has_duplicates { count_occurrence(&mut occurrences, name) } else { 1 };
             if let Some(equal) = versions.get(start + image.versions.first_equal(version_index)) {
                 versions.push(IndexedImageVersion { version, version_index, nth, ..equal.clone() });
                 continue;

@@ -68,6 +68,9 @@ pub struct Matcher<'a, 't> {
     versions: Vec<IndexedImageVersion<'a, 't>>,
     /// One representative of each machine type class, as an index into `machines`.
     machine_classes: Vec<usize>,
+    /// Many rules ask for these.
+    usable_members: OnceLock<classes::ClassMembers>,
+    unusable_members: OnceLock<classes::ClassMembers>,
     /// One representative of each version class, as an index into `versions`.
     version_classes: Vec<usize>,
     /// Match results by version class, then machine type class. Computed lazily, because a run may
@@ -95,12 +98,14 @@ pub struct IndexedMachineType<'a, 't> {
     pub architecture: Option<&'t str>,
     /// The equivalence class. Machine types in one class have identical match results.
     pub class: MachineClassId,
+    /// A copy of the entry's flag, so that a scan of the list need not load every entry.
+    is_usable: bool,
 }
 
 impl IndexedMachineType<'_, '_> {
     /// Whether Shoots may use the machine type.
     pub(crate) fn is_usable(&self) -> bool {
-        self.machine_type.usable.value != Some(false)
+        self.is_usable
     }
 }
 

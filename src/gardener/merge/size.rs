@@ -26,6 +26,13 @@ pub(crate) fn measure_difference<'t>(
     let mut named = parent.clone();
     named.machine_types.value =
         parent.machine_types.select(child.machine_types.iter().map(Named::name));
+    let is_named = |name: &str| child.kubernetes_versions.iter().any(|own| *own.version == name);
+    let mut is_first = true;
+    // Without the first entry, the list could lose its brackets.
+    named
+        .kubernetes_versions
+        .value
+        .retain(|entry| std::mem::take(&mut is_first) || is_named(*entry.version));
     for image in &mut named.machine_images.value {
         let own = child.machine_images.iter().filter(|own| *own.name == *image.name);
         let versions = own.flat_map(|own| own.versions.iter()).map(Named::name);

@@ -83,7 +83,7 @@ pub(crate) fn by_architecture<'a, 't>(
     entry
         .regions
         .iter()
-        .filter(|mapping| *mapping.name == region)
+        .filter(|mapping| strings_equal(*mapping.name, region))
         .map(|mapping| (mapping.architecture(), mapping))
         .collect()
 }

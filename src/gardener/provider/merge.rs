@@ -2,8 +2,7 @@
 //! (`docs/gardener/providers/README.md#merging`). The webhook's output order is random; here,
 //! parent entries come first.
 
-use std::collections::{HashMap, HashSet};
-
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 use serde_json::{Map, Value as Json};
 
 use crate::base::model::canonical::{self, SerializationPurpose};

@@ -165,7 +165,7 @@ fn group_by_selected_flavor(
     matcher: &Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
 ) -> Vec<FlavorGroup> {
-    let selections = matcher.list_machine_classes(|_| true).into_iter().map(|class| {
+    let selections = matcher.list_machine_classes().into_iter().map(|class| {
         let machine = class.first;
         let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;
         let flavors = match matcher.preferred_flavor(machine, version) {

@@ -61,6 +61,7 @@ impl Pattern<'_> {
                 .strip_prefix(start)
                 .and_then(|rest| rest.strip_suffix(end))
                 .is_some_and(|middle| middle.contains(letter)),
+            Self::Ends(start, "") => name.starts_with(start),
             Self::Ends(start, end) => {
                 name.strip_prefix(start).is_some_and(|rest| rest.ends_with(end))
             }

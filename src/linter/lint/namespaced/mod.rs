@@ -377,14 +377,19 @@ fn validate_merged<'a>(
         findings
     };
     let whole = &family.new.merged.profile;
-    // No rule relates two machine types of a merge, so the valid ones of a parent stay valid. Only
-    // a finding needs the whole list, for the indices in its path.
+    // No rule relates two machine types or two images of a merge, so the valid ones of a parent stay
+    // valid. Only a finding needs the whole lists, for the indices in its path.
     if own.item.release() == parent.item.release()
         && parent.inherited.is_valid(|alone| validate(alone).is_empty())
     {
         let own_names = family.new.uniform.machine_types.iter().map(|entry| *entry.name);
         let mut reduced = whole.clone();
         reduced.machine_types.value = whole.machine_types.select(own_names);
+        for image in &mut reduced.machine_images.value {
+            if family.new.uniform.machine_images.iter().all(|own| *own.name != *image.name) {
+                image.versions.value = image.versions.select(std::iter::empty());
+            }
+        }
         if validate(&reduced).is_empty() {
             return Vec::new();
         }

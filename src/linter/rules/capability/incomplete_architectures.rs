@@ -18,6 +18,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     walk::image_versions(view, |path, image, version| {
+        // The parent has the finding.
+        if version.architectures.span.is_elsewhere() {
+            return;
+        }
         let listed: BTreeSet<&str> =
             version.architectures.iter().map(|value| value.value).collect();
         let supported: BTreeSet<&str> = architecture::list_for_flavors(version, view.vocabulary)

@@ -45,7 +45,7 @@ impl<'a> ProfileClasses<'a> {
     pub(super) fn new(view: &ProfileView<'a>) -> Option<Self> {
         let matcher = view.matcher?;
         let machines = matcher.list_usable_classes();
-        let unusable = matcher.list_machine_classes(|machine| !machine.is_usable());
+        let unusable = matcher.list_unusable_classes();
         let all = matcher.versions();
         let mut current: Vec<usize> = (0..all.len()).collect();
         current.retain(|index| classify_version(view, &all[*index]) != Classification::Expired);
