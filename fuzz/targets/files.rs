@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::diff::{ChangeState, Revisions};
+use cpcap::diff::{ChangeState, ChangedObject, Revisions};
 use cpcap::internal::analysis::landscape::{InputFile, parse_files};
 use cpcap::internal::base::config::baseline::{Baseline, accept, read as read_baseline};
 use cpcap::internal::base::config::file;
@@ -400,7 +400,7 @@ fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
             return None;
         }
         // A version that the API server drops is never added, but the reverse diff removes it.
-        if diff.objects.iter().any(|object| object.drops_versions()) {
+        if diff.objects.iter().any(ChangedObject::drops_versions) {
             return None;
         }
         let mut findings =

@@ -6,6 +6,7 @@ use super::admission::is_rejection;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::has_placeholder;
 use crate::analysis::messages::quoted;
+use crate::analysis::uses::in_use::may_complete_to;
 use crate::apply::admission::find_rejection;
 use crate::apply::kept::KeptFields;
 use crate::apply::passes::SimulatedObject;
@@ -13,6 +14,7 @@ use crate::apply::store::{ApplyStatus, Store};
 use crate::base::diagnostic::SideEffect;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::model::version::Version;
 use crate::base::release::Behavior;
 use crate::base::source::Place;
 use crate::gardener::apply::controller_edits::list_controller_edits;
@@ -45,6 +47,14 @@ impl DriftedVersions {
 /// An unreadable value may decide whether an apply changes the Shoot, and whether it is admitted.
 fn has_readable_spec(shoot: &DecodedObject<'_>) -> bool {
     !shoot.unread.hides_any(["spec".into()])
+}
+
+/// Whether the `stored` version is later than all that a partial version can resolve to.
+fn has_left_prefix(field: &VersionField<'_>, stored: &VersionField<'_>) -> bool {
+    let versions = Version::parse(*field.version).zip(Version::parse(*stored.version));
+    field.image == stored.image
+        && versions.is_some_and(|(written, running)| written < running)
+        && !may_complete_to(*field.version, *stored.version)
 }
 
 /// Compares each Shoot manifest with the versions stored `before` and `after` the change. Returns
@@ -90,7 +100,7 @@ pub(super) fn report_version_changes<'a>(
                     drifted.insert(manifest, field, SideEffect::LikelyDrift);
                 }
                 version_drift::report_placeholder(manifest, field, stored, &mut result.findings);
-            } else if field.is_partial() {
+            } else if field.is_partial() && !(export.is_some() && has_left_prefix(field, stored)) {
                 implicit_update::explain_rejection(field, *stored.version, &mut result.findings);
                 if let Some(resolved) = new
                     .get(field)
@@ -104,7 +114,7 @@ pub(super) fn report_version_changes<'a>(
                     );
                 }
             } else if let Some(export) = export
-                && field.is_complete()
+                && !field.version.is_empty()
                 && *field.version != *stored.version
             {
                 drifted.insert(manifest, field, SideEffect::VersionDrift);
@@ -131,9 +141,9 @@ pub(super) fn report_controller_edits<'a>(results: &mut [SimulatedObject<'a>], b
         }
         let kept = KeptFields::for_object(manifest, before.sources);
         let previous = before.get(result.request.id).and_then(|stored| stored.last_applied);
-        for edit in
-            list_controller_edits(manifest.cursor(), export.cursor(), before.sources.deployment())
-        {
+        let mut edits =
+            list_controller_edits(manifest.cursor(), export.cursor(), before.sources.deployment());
+        edits.retain(|edit| {
             let read = |shoot: &DecodedObject<'_>| {
                 let tree = &shoot.document.tree;
                 edit.path.find_node(tree, shoot.object.node).map(|node| tree.to_json(node))
@@ -141,14 +151,15 @@ pub(super) fn report_controller_edits<'a>(results: &mut [SimulatedObject<'a>], b
             let is_edited = previous.is_some_and(|previous| read(previous) != read(manifest));
             let is_ignored =
                 edit.is_seed() && !manifest.release().has(Behavior::RejectedSeedNameUpdate);
-            if is_edited
+            !(is_edited
                 || is_ignored
                 || kept.contains(edit.path.steps())
-                || manifest.unread.hides(&edit.path)
-            {
-                continue;
-            }
-            let help = drifted_fields::report(manifest, &edit, &mut result.findings);
+                || manifest.unread.hides(&edit.path))
+        });
+        let removed = edits.iter().filter(|edit| edit.successor.is_none());
+        let removed = Vec::from_iter(removed.map(|edit| &edit.path));
+        for edit in &edits {
+            let help = drifted_fields::report(manifest, edit, &removed, &mut result.findings);
             for finding in result.findings.iter_mut().filter(|finding| is_rejection(finding)) {
                 let field = finding.field.strip_prefix(&manifest.object.prefix).unwrap_or_default();
                 if edit.list_paths().any(|path| field.below(path).is_some()) {

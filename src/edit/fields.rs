@@ -1,5 +1,8 @@
 //! Finds and removes a field or a list item of an object by its path.
 
+use serde_json::json;
+
+use super::insert::replace_field;
 use super::remove::{remove_entry, remove_item_at};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
@@ -21,13 +24,50 @@ pub(crate) fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option
     if tree.entries(map).nth(1).is_some() {
         return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);
     }
-    // A pool without `kubelet` would inherit the cluster-wide settings.
-    let is_pool_kubelet = |section: &FieldPath| {
-        section.last_name() == "kubelet" && section.after(["spec", "provider"]).is_some()
-    };
     let section =
         path.parent().filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
     remove_field(&section, item)
+}
+
+/// A pool without `kubelet` would inherit the cluster-wide settings.
+fn is_pool_kubelet(section: &FieldPath) -> bool {
+    section.last_name() == "kubelet" && section.after(["spec", "provider"]).is_some()
+}
+
+/// Removes one of several fields or list items that are all `removed`. If they leave nothing of a
+/// section, each of them gets the edit that removes it.
+pub(crate) fn remove_among(
+    path: &FieldPath,
+    removed: &[&FieldPath],
+    item: &DecodedObject<'_>,
+) -> Option<Edit> {
+    let tree = &item.document.tree;
+    match path
+        .parent()
+        .filter(|section| !section.is_element() && is_emptied(section, removed, item))
+    {
+        Some(section) if is_pool_kubelet(&section) => {
+            let entry = (section.last_name(), json!({}));
+            replace_field(tree, item.text, find_owner(&section, item)?, section.last_name(), entry)
+        }
+        Some(section) => remove_among(&section, removed, item),
+        None if path.is_element() => remove_enclosing_item(path, item),
+        None => remove_field(path, item),
+    }
+}
+
+fn is_emptied(path: &FieldPath, removed: &[&FieldPath], item: &DecodedObject<'_>) -> bool {
+    if removed.contains(&path) {
+        return true;
+    }
+    let tree = &item.document.tree;
+    let has_removed = removed.iter().any(|field| field.below(path).is_some());
+    let Some(node) = path.find_node(tree, item.object.node).filter(|_| has_removed) else {
+        return false;
+    };
+    let fields = tree.entries(node).map(|entry| path.clone().field(tree.key(entry.key)));
+    let items = (0..tree.items(node).len()).map(|index| path.clone().index(index));
+    fields.chain(items).all(|child| is_emptied(&child, removed, item))
 }
 
 /// Removes the innermost list item on `path`, or the list if it has no other item.

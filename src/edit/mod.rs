@@ -30,7 +30,7 @@ pub(crate) mod verify;
 
 pub(crate) use comments::find_dropped_comments;
 pub(crate) use copies::ItemCopy;
-pub(crate) use fields::{find_owner, remove_enclosing_item, remove_field};
+pub(crate) use fields::{find_owner, remove_among, remove_enclosing_item, remove_field};
 pub(crate) use fill::fill;
 pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
 pub(crate) use imitation::{ImitatedItem, build_plain};

@@ -52,6 +52,16 @@ impl<'a> ProfileEditsCache<'a> {
             || parents.old.is_some() != parents.new.is_some();
         if parents.new.is_some() {
             edits = edits.with_objects(items.old, items.new);
+            // An entry that one of the two gains or loses may be an override of the other's.
+            let lists_name = |item: &DecodedObject<'_>, name: &str| {
+                item.body.profile().is_some_and(|spec| spec.machine_types.position(name).is_some())
+            };
+            let is_overridden = |name: &&str| {
+                let mut parents = parents.iter().flatten();
+                parents.any(|parent| lists_name(parent, name))
+                    && items.iter().any(|item| lists_name(item, name))
+            };
+            edits.modifies_machines |= edits.names.iter().any(is_overridden);
         }
         edits
     }

@@ -17,6 +17,7 @@ use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::release::Behavior;
+use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::shoot::minimum_node_count;
@@ -229,6 +230,20 @@ pub(crate) fn withdraws_offer(
     changes.depends_on_shoots()
 }
 
+/// Whether a NamespacedCloudProfile removes the override of a version that has expired in its
+/// `merged` profile. The API server rejects that while a Shoot uses the version.
+pub(crate) fn uncovers_expired(
+    child: Revisions<&CloudProfile<'_>>,
+    merged: &CloudProfile<'_>,
+    now: Time,
+) -> bool {
+    let removed = EntryChanges::new(child.old, child.new, true);
+    let (kubernetes, images) = index_versions(merged);
+    let kubernetes = removed.kubernetes.keys().filter_map(|version| kubernetes.get(version));
+    let images = removed.versions.keys().filter_map(|version| images.get(version));
+    kubernetes.chain(images).any(|entry| entry.classification_at(now) == Classification::Expired)
+}
+
 /// Whether an update can conflict with any Shoot or NamespacedCloudProfile. Most updates only add
 /// versions or change dates, and then the users of the profile need not be collected.
 pub(crate) fn may_conflict<'a>(old: &CloudProfile<'a>, new: &CloudProfile<'a>) -> bool {
@@ -321,7 +336,7 @@ pub(crate) fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
 /// Whether `written` may have been completed to `version` when the Shoot was stored. Any version
 /// without exactly three components is completed. Both components of `major.minor` must match,
 /// otherwise only the first (shoot.md, "Defaulting by the mutator").
-pub(super) fn may_complete_to(written: &str, version: &str) -> bool {
+pub(crate) fn may_complete_to(written: &str, version: &str) -> bool {
     let [written, version] = [written, version].map(|text| text.strip_prefix('v').unwrap_or(text));
     let both_of_two = written.split('.').count() == 2;
     let compared = if both_of_two { 2 } else { 1 };

@@ -102,19 +102,18 @@ impl<'a> ChangeMerger<'a> {
         }
     }
 
-    /// Adds the pools and `own_types` of a project's dead end to the parent's, if that has the same
-    /// inherited machine types. Returns whether it has.
+    /// Adds the pools of a project's dead end to the parent's, if that has the same machine types
+    /// apart from `own_types`. Returns whether it has.
     fn extend_dead_end(&mut self, impact: &Impact<'a>, own_types: &BTreeSet<&str>) -> bool {
         let mut key = merge_key(impact);
         for cause in key.causes.iter_mut().filter(|cause| **cause == ImpactCause::ChangedParent) {
             *cause = ImpactCause::ChangedLists;
         }
         key.causes.dedup();
-        let own = Vec::from_iter(key.machine_types.extract_if(.., |name| own_types.contains(name)));
+        key.machine_types.retain(|name| !own_types.contains(name));
         let Some(known) = self.by_key.get(&key).map(|index| &mut self.changes[*index]) else {
             return false;
         };
-        known.machine_types.extend(own);
         known.pools.extend(&impact.pools);
         true
     }
@@ -154,7 +153,7 @@ impl<'a> ChangeMerger<'a> {
     /// Returns the merged impacts in report order.
     pub(crate) fn finish(mut self) -> Vec<Impact<'a>> {
         for change in &mut self.changes {
-            if is_per_pool(change) || change.kind() == ImpactKind::Stuck {
+            if is_per_pool(change) {
                 deduplicate_names(change);
             } else if change.is_reordering() {
                 self.machine_types.extend(std::mem::take(&mut change.machine_types));

@@ -184,6 +184,13 @@ impl PropertyChanges {
         }
     }
 
+    fn compare_min_size(&mut self, sizes: Revisions<Option<Spanned<&Quantity>>>) {
+        let Revisions { old, new } = sizes.map(|size| Some(size?.value));
+        let cause =
+            if new > old { ImpactCause::MinimumVolumeSize } else { ImpactCause::ChangedEntry };
+        self.compare(cause, "minSize", sizes);
+    }
+
     fn compare_usable(&mut self, flags: Revisions<Spanned<Option<bool>>>) {
         let usable = flags.map(|flag| *flag != Some(false));
         let cause = match (usable.old, usable.new) {
@@ -237,7 +244,7 @@ fn compare_machine_types(machines: Revisions<&MachineType<'_>>) -> Vec<ChangedPr
     properties.compare_usable(machines.map(|machine| machine.usable));
     let storage = machines.map(|machine| machine.storage.as_ref());
     let min_sizes = storage.map(|storage| if_set(&storage?.min_size));
-    properties.compare(ImpactCause::MinimumVolumeSize, "minSize", min_sizes);
+    properties.compare_min_size(min_sizes);
     for (field, quantities) in [
         ("cpu", machines.map(|machine| read_quantity(machine, &machine.cpu))),
         ("gpu", machines.map(|machine| read_quantity(machine, &machine.gpu))),
@@ -256,7 +263,7 @@ fn compare_volume_types(volumes: Revisions<&VolumeType<'_>>) -> Vec<ChangedPrope
     let mut properties = PropertyChanges::new(volumes.map(|volume| volume.name.span));
     properties.compare_usable(volumes.map(|volume| volume.usable));
     let min_sizes = volumes.map(|volume| if_set(&volume.min_size));
-    properties.compare(ImpactCause::MinimumVolumeSize, "minSize", min_sizes);
+    properties.compare_min_size(min_sizes);
     let classes = volumes.map(|volume| Some(volume.class).filter(|class| !class.is_empty()));
     properties.compare(ImpactCause::ChangedEntry, "class", classes);
     properties.changed

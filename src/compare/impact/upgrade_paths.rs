@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use crate::base::grouping::group_by_key;
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
@@ -15,9 +16,13 @@ use crate::compare::impact::{
 };
 use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
 
-/// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
-/// are affected.
-type DeadEndKey<'a> = (ImpactEntryKind, &'a str, &'a str, UpdateFailure, bool);
+/// The list, image (empty for Kubernetes) and version, and whether only in-place pools are affected.
+/// A dead end that only gets another reason is no change.
+type DeadEndKey<'a> = (ImpactEntryKind, &'a str, &'a str, bool);
+
+/// The reason for each machine type, by its position in the new revision. A Kubernetes version has
+/// one entry, without a position.
+type Failures = BTreeMap<Option<usize>, UpdateFailure>;
 
 /// When a version runs out of upgrade paths, and for which pools.
 struct DeadEnd<'a> {
@@ -26,10 +31,10 @@ struct DeadEnd<'a> {
 }
 
 /// Selects worker pools by Kubernetes version (empty means all) and machine type.
-#[derive(Default)]
 struct PoolSelector<'a> {
+    fault: UpdateFailure,
     kubernetes: BTreeSet<&'a str>,
-    /// Positions in the revision's list.
+    /// Positions in the revision's list. Empty for a Kubernetes version.
     machines: Vec<usize>,
 }
 
@@ -43,17 +48,43 @@ impl<'a> DeadEnd<'a> {
         indexes.filter(|index| matches_version(&self.pools[*index])).collect()
     }
 
-    /// When the dead end begins. `None` for an image version that affects no machine type.
-    fn find_date(
+    /// `locate` returns the new position of a machine type, or `None` to leave it out.
+    fn list_failures(
         &self,
-        list: ImpactEntryKind,
-        machine_types: &BTreeSet<usize>,
-    ) -> Option<ChangeValue> {
-        if list != ImpactEntryKind::KubernetesVersion && machine_types.is_empty() {
-            return None;
+        selectors: &[usize],
+        locate: impl Fn(usize) -> Option<usize>,
+    ) -> Failures {
+        let mut failures = Vec::new();
+        for pools in selectors.iter().map(|index| &self.pools[*index]) {
+            let machines = pools.machines.iter().filter_map(|index| locate(*index));
+            failures.extend(machines.map(|position| (Some(position), pools.fault)));
+            failures.extend(pools.machines.is_empty().then_some((None, pools.fault)));
         }
-        Some(ChangeValue::Expiration(self.date.unwrap_or(Time::MIN)))
+        Failures::from_iter(failures)
     }
+}
+
+/// A dead end that begins, ends or moves to another date for some machine types.
+struct DeadEndChange {
+    dates: Revisions<Option<ChangeValue>>,
+    failures: Failures,
+}
+
+/// Returns where a dead end has gone, and where it is new or has another date.
+fn list_changes(
+    dead_ends: Revisions<Option<&DeadEnd<'_>>>,
+    Revisions { old: mut ended, new: mut began }: Revisions<Failures>,
+) -> [DeadEndChange; 2] {
+    let dates = dead_ends.map(|dead_end| {
+        dead_end.map(|dead_end| ChangeValue::Expiration(dead_end.date.unwrap_or(Time::MIN)))
+    });
+    let has_other_date = dates.is_changed();
+    let before = dates.old.filter(|_| !ended.is_empty());
+    began.retain(|machine, _| ended.remove(machine).is_none() || has_other_date);
+    [
+        DeadEndChange { dates: Revisions::new(before.clone(), None), failures: ended },
+        DeadEndChange { dates: Revisions::new(before, dates.new), failures: began },
+    ]
 }
 
 /// Kubernetes versions (empty means all), with the indexes of their old and new pool selectors.
@@ -128,89 +159,83 @@ fn compare_dead_ends<'a>(
     > = HashMap::new();
     let positions = LazyCell::new(|| pair_machine_types(old, new));
     for key in keys {
-        let (list, image, version, failure, in_place) = *key;
+        let (list, image, version, in_place) = *key;
         let listed_before = find_version(old, list, image, version);
         let listed = find_version(new, list, image, version);
         // Removed versions are reported separately.
         let Some(listed) = listed else { continue };
-        let was = before.get(key);
-        let is = after.get(key);
-        let new_version = listed_before.is_none();
-        let machines = |side: Side, dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| {
-            let pools = pools.iter().filter_map(|index| dead_end?.pools.get(*index));
-            let paired =
-                pools.flat_map(|pools| &pools.machines).map(|index| positions[side][*index]);
-            // Adding, removing or retiring a machine type is not a change of this version.
-            let kept = paired.filter(|position| new_version || position.old.is_some());
-            let kept = kept.filter_map(|position| position.new);
-            BTreeSet::from_iter(kept.filter(|index| new.matcher.machines()[*index].is_usable()))
+        let dead_ends = Revisions::new(before.get(key), after.get(key));
+        let is_new_version = listed_before.is_none();
+        // Adding, removing or retiring a machine type is not a change of this version.
+        let locate = |side: Side, index: usize| {
+            let position: Revisions<Option<usize>> = positions[side][index];
+            position.new.filter(|_| is_new_version || position.old.is_some())
         };
-        for (kubernetes, pools) in group_kubernetes_versions(&shared, Revisions::new(was, is)) {
-            let types_before = machines(Side::Old, was, &pools.old);
-            let types = machines(Side::New, is, &pools.new);
-            let date_before = was.and_then(|dead_end| dead_end.find_date(list, &types_before));
-            let mut date_after = is.and_then(|dead_end| dead_end.find_date(list, &types));
-            if (&date_before, &types_before) == (&date_after, &types) {
-                continue;
+        let is_rescheduled = listed_before
+            .is_some_and(|before| lifecycle_timeline(before) != lifecycle_timeline(listed));
+        let mut find_causes = |machine_type: Option<&'a str>| {
+            if is_rescheduled {
+                return vec![ImpactCause::ChangedDates];
             }
-            let affected = if date_before == date_after && types.is_subset(&types_before) {
-                // The remaining machine types had no upgrade path before either.
-                date_after = None;
-                &types_before - &types
-            } else if date_before == date_after {
-                &types - &types_before
-            } else if date_after.is_some() {
-                types
-            } else {
-                types_before
-            };
-            let affected =
-                Vec::from_iter(affected.iter().map(|index| *new.machine_type(*index).name));
-            let lifecycle_changed = listed_before
-                .is_some_and(|before| lifecycle_timeline(before) != lifecycle_timeline(listed));
-            let causes = if lifecycle_changed {
-                vec![ImpactCause::ChangedDates]
-            } else if new_version {
-                vec![ImpactCause::ChangedLists]
-            } else {
-                // Finding causes is expensive, so the first machine type represents the rest.
-                let group = (list, image, affected.iter().copied().min());
-                causes_by_group
-                    .entry(group)
-                    .or_insert_with(|| match list {
-                        ImpactEntryKind::ImageVersion => {
-                            comparison.maintenance_causes(image, group.2, &[])
-                        }
-                        _ => comparison.kubernetes_causes(&[]),
-                    })
-                    .clone()
-            };
-            let detail =
-                ImpactDetail::Stuck(MissingUpgradePath { fault: failure, in_place, kubernetes });
-            let mut change = Impact::new(detail, causes);
-            change.machine_types = affected;
-            if list == ImpactEntryKind::ImageVersion {
-                change.images.push((image, version));
+            if is_new_version {
+                return vec![ImpactCause::ChangedLists];
             }
-            change.entry = Some(ImpactEntry::nested(list, image, version));
-            change.before = date_before;
-            change.after = date_after;
-            change.old = listed_before.and_then(|version| old.place(version.version.span));
-            change.new = new.place(listed.version.span);
-            changes.push(change);
+            let find = || match list {
+                ImpactEntryKind::ImageVersion => {
+                    comparison.maintenance_causes(image, machine_type, &[])
+                }
+                _ => comparison.kubernetes_causes(&[]),
+            };
+            causes_by_group.entry((list, image, machine_type)).or_insert_with(find).clone()
+        };
+        for (kubernetes, pools) in group_kubernetes_versions(&shared, dead_ends) {
+            let failures = Revisions::from_fn(|side| {
+                let list = |dead_end: &DeadEnd<'a>| {
+                    dead_end.list_failures(&pools[side], |index| locate(side, index))
+                };
+                dead_ends[side].map(list).unwrap_or_default()
+            });
+            for DeadEndChange { dates, failures } in list_changes(dead_ends, failures) {
+                let by_fault = failures.into_iter().map(|(machine, fault)| (fault, machine));
+                for (fault, machines) in group_by_key(by_fault) {
+                    let names = machines.into_iter().flatten();
+                    let names = Vec::from_iter(names.map(|index| *new.machine_type(index).name));
+                    // Finding causes is expensive, so the first machine type represents the rest.
+                    let causes = find_causes(names.iter().copied().min());
+                    let kubernetes = kubernetes.clone();
+                    let missing = MissingUpgradePath { fault, in_place, kubernetes };
+                    let mut change = Impact::new(ImpactDetail::Stuck(missing), causes);
+                    change.machine_types = names;
+                    if list == ImpactEntryKind::ImageVersion {
+                        change.images.push((image, version));
+                    }
+                    change.entry = Some(ImpactEntry::nested(list, image, version));
+                    change.before.clone_from(&dates.old);
+                    change.after.clone_from(&dates.new);
+                    change.old = listed_before.and_then(|version| old.place(version.version.span));
+                    change.new = new.place(listed.version.span);
+                    changes.push(change);
+                }
+            }
         }
     }
     changes
 }
 
-/// Returns, for each machine type of each revision, the position of its name in both.
+/// Returns, for each machine type of each revision, its position in those in which it is usable.
 fn pair_machine_types(
     old: &ProfileRevision<'_>,
     new: &ProfileRevision<'_>,
 ) -> Revisions<Vec<Revisions<Option<usize>>>> {
-    let lists = Revisions::new(&old.spec().machine_types.value, &new.spec().machine_types.value);
-    let locate = |name: &str| lists.map(|list| list.position(name));
-    lists.map(|list| list.iter().map(|entry| locate(*entry.name)).collect())
+    let matchers = Revisions::new(old.matcher, new.matcher);
+    let locate = |name: &str| {
+        matchers.map(|matcher| {
+            matcher.find_machine(name).filter(|index| matcher.machines()[*index].is_usable())
+        })
+    };
+    matchers.map(|matcher| {
+        matcher.machines().iter().map(|machine| locate(*machine.machine_type.name)).collect()
+    })
 }
 
 /// The images whose upgrade paths may differ. Computing those is expensive.
@@ -257,14 +282,16 @@ fn index_dead_ends<'a>(
     let mut by_version: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
     dead_ends.stable_sort_by_key(|dead_end| dead_end.date);
     for dead_end in dead_ends {
+        let fault = dead_end.fault;
         let (key, selector) = match dead_end.on {
             StuckOn::Kubernetes(index) => {
                 let Some(entry) = revision.spec().kubernetes_versions.get(index) else {
                     continue;
                 };
                 let list = ImpactEntryKind::KubernetesVersion;
-                let key = (list, "", *entry.version, dead_end.fault, false);
-                (key, PoolSelector::default())
+                let selector =
+                    PoolSelector { fault, kubernetes: BTreeSet::new(), machines: Vec::new() };
+                ((list, "", *entry.version, false), selector)
             }
             StuckOn::Image { version, machines, kubernetes, in_place } => {
                 let entry = &revision.matcher.versions()[version];
@@ -272,8 +299,8 @@ fn index_dead_ends<'a>(
                 let version = *entry.version.version();
                 let list = ImpactEntryKind::ImageVersion;
                 let selector =
-                    PoolSelector { kubernetes: kubernetes.into_iter().collect(), machines };
-                ((list, image, version, dead_end.fault, in_place), selector)
+                    PoolSelector { fault, kubernetes: kubernetes.into_iter().collect(), machines };
+                ((list, image, version, in_place), selector)
             }
         };
         let date = dead_end.date;

@@ -37,6 +37,7 @@ use crate::compare::impact::CompareOptions;
 use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
 use crate::compare::plan::hazards::add_hazards;
 use crate::compare::plan::pairs::overrides::{add_override_effects, find_dropped_overrides};
+use crate::compare::plan::pairs::removals::Removal;
 use crate::gardener::flavor_map::comparison::EditTrust;
 
 /// Owns what the result of [`analyze_pairs`] borrows.
@@ -168,7 +169,7 @@ pub(super) fn analyze_pairs<'a>(
         unseen_shoots::select_release_impacts(pairs, object, compared, &rejected);
         gaps.notes.extend(assign_losses(object, after, extent));
     }
-    let needs_users = depends_on_users(pairs, &objects);
+    let needs_users = depends_on_users(pairs, &objects, compared);
     let mut unreadable = paired.unreadable.into_findings(needs_users);
     // Unreadable context does not stop the comparison.
     let in_context = unreadable.extract_if(.., |finding| !selection.contains(finding.place.file));
@@ -277,8 +278,12 @@ fn review_values<'a>(
 }
 
 /// Whether the verdict depends on knowing every user of the changed profiles.
-fn depends_on_users(pairs: &[ObjectPair<'_>], objects: &[ChangedObject<'_>]) -> bool {
-    open_questions::any_removes_entries(pairs)
+fn depends_on_users<'a>(
+    pairs: &[ObjectPair<'a>],
+    objects: &[ChangedObject<'_>],
+    compared: &ComparedRevisions<'a>,
+) -> bool {
+    pairs.iter().any(|pair| pair.is_selected && compared.classify_removal(pair) != Removal::Nothing)
         || objects.iter().any(ChangedObject::may_affect_users)
 }
 

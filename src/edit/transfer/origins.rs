@@ -46,7 +46,7 @@ impl<'t> OriginFinder<'t> {
         scalars.map(|scalar| Origin { document: scalar.document, node: scalar.node }).collect()
     }
 
-    /// Returns the most likely position of the changed item, or of the nearest collection around it.
+    /// Returns the most likely position of the changed key or item, or of the nearest collection around it.
     pub(super) fn best_location(&mut self, change: &Change<'_>) -> Option<(FileId, u32)> {
         let mut ancestors = change.ancestors.clone();
         if let (Operation::Delete(name), Some((_, list))) = (&change.operation, ancestors.last()) {
@@ -54,11 +54,21 @@ impl<'t> OriginFinder<'t> {
             ancestors.push((Step::Item(*name), item));
         }
         let mut depths = (1..=ancestors.len()).rev();
-        let origin = depths.find_map(|depth| {
-            self.list_collections(change.current, &ancestors[..depth]).first().copied()
+        let (depth, origin) = depths.find_map(|depth| {
+            Some((depth, *self.list_collections(change.current, &ancestors[..depth]).first()?))
         })?;
         let document = &self.documents[origin.document];
-        let start = document.tree().span(origin.node).start;
+        let entry = match change.operation {
+            Operation::Set { key, .. }
+            | Operation::Remove(key)
+            | Operation::Rename { from: key, .. }
+                if depth == ancestors.len() =>
+            {
+                document.tree().get(origin.node, key)
+            }
+            _ => None,
+        };
+        let start = document.tree().span(entry.map_or(origin.node, |entry| entry.key)).start;
         Some((document.file, document.offset + start))
     }
 

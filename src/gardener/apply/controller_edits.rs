@@ -4,12 +4,15 @@ use serde_json::Value as Json;
 
 use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::normalised;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shoot::Shoot;
 use crate::gardener::shoot::validation::{BindingSuccessor, plan_cleanup};
 
 const SECRET_BINDING: &str = "spec.secretBindingName";
 const CREDENTIALS_BINDING: &str = "spec.credentialsBindingName";
+const PROFILE_NAME: &str = "spec.cloudProfileName";
+const PROFILE: &str = "spec.cloudProfile";
 const SEED: &str = "spec.seedName";
 
 /// A field of a manifest, and what the stored Shoot has in its place.
@@ -58,8 +61,22 @@ pub(crate) fn list_controller_edits(
         let successor = Some((CREDENTIALS_BINDING.into(), binding));
         edits.push(ControllerEdit { path: SECRET_BINDING.into(), successor });
     }
+    if let Some(name) = read(manifest, PROFILE_NAME)
+        && drops_profile_name(stored)
+        && read(stored, PROFILE_NAME).is_none()
+        && let Some(profile) = read(stored, PROFILE).filter(|profile| profile["name"] == name)
+    {
+        let successor = read(manifest, PROFILE).is_none().then(|| (PROFILE.into(), profile));
+        edits.push(ControllerEdit { path: PROFILE_NAME.into(), successor });
+    }
     edits.extend(list_cleanup(manifest, stored, deployment));
     edits
+}
+
+/// Whether the API server drops `cloudProfileName` from a Shoot with this Kubernetes version.
+fn drops_profile_name(shoot: Cursor<'_>) -> bool {
+    let version = shoot.field("spec").field("kubernetes").field("version");
+    normalised::number(*version.string()).is_some_and(|number| number.minor >= 34)
 }
 
 /// Lists what maintenance has cleaned up on the way from the version of the manifest to the stored one.

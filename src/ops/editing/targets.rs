@@ -29,6 +29,11 @@ pub(crate) struct EditedProfile {
 }
 
 impl EditedProfile {
+    /// Returns `NAMESPACE/NAME` for a NamespacedCloudProfile.
+    pub(crate) fn project_name(&self) -> Option<String> {
+        Some(format!("{}/{}", self.namespace.as_ref()?, self.name))
+    }
+
     pub(in crate::ops) fn new(item: &DecodedObject<'_>) -> Self {
         let (kind, namespace, name) = item.key();
         Self {

@@ -243,7 +243,7 @@ impl SourceEditor<'_, '_> {
         let location = match (origin, specific) {
             (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
             (None, Some(file)) if sources.get(file).path() == source.path() => {
-                format!("{} or the `variables` of its landscape", source.name())
+                format!("{} or the variable that it uses", source.name())
             }
             (None, Some(file)) => sources.get(file).name().to_owned(),
             (None, None) => "its source".to_owned(),

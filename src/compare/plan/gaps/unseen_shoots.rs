@@ -14,11 +14,12 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind, find_potential_risk};
-use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::compare::plan::pairs::objects::{
-    ComparedRevisions, ObjectPair, removes_entries, removes_offered_entries,
+use crate::compare::impact::{
+    Impact, ImpactCause, ImpactEntryKind, ImpactKind, find_potential_risk,
 };
+use crate::compare::plan::gaps::stored_coverage::report_gap;
+use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::compare::plan::pairs::removals::Removal;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
 use crate::compare::plan::{ChangeState, ChangedObject, LossOwner};
 use crate::gardener::maintenance::Strategy;
@@ -29,6 +30,7 @@ const READ_ALL_HELP: &str = "check with the right to list Shoots in all namespac
 const RETIRED_ENTRIES: &str =
     "the removed entries have expired or are unusable, but a Shoot may still use them";
 const REMOVED_ENTRIES: &str = "a Shoot outside the input may use the removed entries";
+const RESTRICTED_ENTRIES: &str = "a Shoot may use what the change restricts";
 /// The fields below `spec` whose change replaces nodes outside maintenance.
 const NODE_FIELDS: [&[&str]; 3] = [
     &["caBundle"],
@@ -73,9 +75,8 @@ pub(crate) fn find_unseen_users<'a>(
         };
         // An open question or an error says the same about these.
         let lacks_shoots = !after.has_shoots(item);
-        if lacks_shoots && removes_offered_entries(pair, revisions.settings.now)
-            || object.is_removed_in_use()
-        {
+        let removal = revisions.classify_removal(pair);
+        if lacks_shoots && removal == Removal::OfferedEntries || object.is_removed_in_use() {
             continue;
         }
         let changes: Vec<_> = object.impacts.iter().chain(in_projects).collect();
@@ -86,7 +87,10 @@ pub(crate) fn find_unseen_users<'a>(
         });
         let rollout = rollout.or_else(|| {
             let effect = if lacks_shoots { RETIRED_ENTRIES } else { REMOVED_ENTRIES };
-            removes_entries(pair).then(|| effect.to_owned())
+            (removal != Removal::Nothing).then(|| effect.to_owned())
+        });
+        let rollout = rollout.or_else(|| {
+            changes.iter().copied().any(is_restriction).then(|| RESTRICTED_ENTRIES.to_owned())
         });
         let Some(namespaces) = describe_partial_fleet(item, sources) else {
             // With `--live`, the namespace of this NamespacedCloudProfile was read.
@@ -106,7 +110,7 @@ pub(crate) fn find_unseen_users<'a>(
             let message = format!("{effect}; only the Shoots in {namespaces} were read");
             report_partial_fleet(item, message, READ_ALL_HELP)
         };
-        if removes_entries(pair) {
+        if removal != Removal::Nothing {
             let effect = "Shoots of other projects may use what the change removes";
             gaps.unknown.push(report(effect));
         } else if changes.iter().copied().any(may_harm_users)
@@ -159,6 +163,16 @@ pub(crate) fn report_partial_fleet(
         CoverageGap::PartialFleet,
         report_gap(PARTIAL_FLEET.name, profile, message, help),
     )
+}
+
+/// Whether an entry stays, but admits fewer pools.
+fn is_restriction(impact: &Impact<'_>) -> bool {
+    use ImpactCause::{MinimumVolumeSize, NotUsable, UnavailableInZone};
+
+    impact
+        .causes
+        .iter()
+        .any(|cause| matches!(cause, NotUsable | UnavailableInZone | MinimumVolumeSize))
 }
 
 /// Whether a change is a risk to any Shoot that uses its entry. The policy decides whether a forced

@@ -9,6 +9,7 @@ pub(super) mod objects;
 pub(crate) mod overrides;
 pub(super) mod projects;
 pub(super) mod recreated;
+pub(super) mod removals;
 pub(super) mod selection;
 pub(super) mod shadows;
 pub(super) mod shoots;

@@ -9,11 +9,9 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::merged::visit_merged;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
+use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
 use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::ObjectKind;
-use crate::base::model::time::Time;
 use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
@@ -27,6 +25,7 @@ use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
 use crate::compare::plan::pairs::inherited::{self, compare_names};
 use crate::compare::plan::pairs::projects::add_project_effects;
+use crate::compare::plan::pairs::removals::Removal;
 use crate::compare::plan::pairs::selection::FileSelection;
 use crate::compare::plan::pairs::shoots::compare_shoots;
 use crate::compare::plan::pairs::stored_shoots::StoredShoots;
@@ -203,6 +202,18 @@ impl<'a> ComparedRevisions<'a> {
         after.objects().get(position).copied()
     }
 
+    pub(crate) fn classify_removal(&self, pair: &ObjectPair<'a>) -> Removal {
+        match (pair.state, Revisions::new(pair.old, pair.new).transpose()) {
+            (ChangeState::Removed, _) if pair.old.and_then(|old| old.body.profile()).is_some() => {
+                Removal::OfferedEntries
+            }
+            (ChangeState::Changed, Some(items)) => {
+                Removal::between(items, &self.snapshots, self.settings.now)
+            }
+            _ => Removal::Nothing,
+        }
+    }
+
     /// The Shoots that keep using a profile although their manifests are removed.
     fn undeleted_users(
         &self,
@@ -287,7 +298,7 @@ impl<'a> ComparedRevisions<'a> {
             // A removal raises the question about them without a forecast.
             let may_harm_orphans = pair.state == ChangeState::Changed
                 && !uses.dangling.is_empty()
-                && !removes_entries(&pair);
+                && self.classify_removal(&pair) == Removal::Nothing;
             let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
             let items = Revisions::new(pair.old, pair.new).transpose();
             let located = items.and_then(|items| self.locate_profiles(items));
@@ -600,41 +611,6 @@ fn find_orphan_risks<'m>(
         risks,
         question: OpenQuestion::missing_profiles(job.item, &shoots),
     })
-}
-
-/// Whether a profile loses something that Shoots may use.
-pub(crate) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
-    has_removal(pair, &in_use::depends_on_shoots)
-}
-
-/// Like [`removes_entries`], but only for the entries that the base still offers.
-pub(crate) fn removes_offered_entries(pair: &ObjectPair<'_>, now: Time) -> bool {
-    has_removal(pair, &|old, new, has_capabilities| {
-        in_use::withdraws_offer(old, new, has_capabilities, now)
-    })
-}
-
-/// Takes the old and the new profile, and whether the latter has capability definitions.
-type RemovalTest<'t> = &'t dyn Fn(&CloudProfile<'_>, &CloudProfile<'_>, bool) -> bool;
-
-fn has_removal(pair: &ObjectPair<'_>, removes: RemovalTest<'_>) -> bool {
-    let is_child =
-        |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
-    match (
-        pair.state,
-        pair.old.and_then(|item| item.body.profile()),
-        pair.new.and_then(|item| item.body.profile()),
-    ) {
-        (ChangeState::Removed, Some(_), _) => true,
-        (ChangeState::Changed, Some(old), Some(new)) => {
-            // A NamespacedCloudProfile may inherit capability definitions.
-            let has_capabilities =
-                !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
-            // Admission checks the provider type on every Shoot update.
-            removes(old, new, has_capabilities) || *old.provider_type != *new.provider_type
-        }
-        _ => false,
-    }
 }
 
 /// Returns a Shoot as a user of its profile, unless it is new or switches profiles.

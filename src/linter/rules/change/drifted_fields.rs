@@ -5,17 +5,20 @@ use serde_json::Value as Json;
 use super::version_drift::RULE;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
+use crate::analysis::messages::values::format_flow;
 use crate::base::finding::{Edit, Finding};
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
-use crate::edit::{find_owner, remove_enclosing_item, remove_field, replace_field};
+use crate::edit::{find_owner, remove_among, replace_field};
 use crate::gardener::apply::controller_edits::ControllerEdit;
 use crate::linter::rules::FindingBuilder;
 
 /// Reports a field that Gardener has changed. Returns the help, which also holds for its rejections.
+/// `removed` has all the fields that Gardener has removed from the Shoot.
 pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     edit: &ControllerEdit,
+    removed: &[&FieldPath],
     out: &mut Vec<Finding>,
 ) -> Option<String> {
     let tree = &shoot.document.tree;
@@ -28,7 +31,7 @@ pub(crate) fn report(
             format!("remove {name}"),
         ),
         Some((path, value)) => {
-            let value = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+            let value = value.as_str().map_or_else(|| format_flow(value), str::to_owned);
             let entry = quoted(&format!("{}: {value}", path.last_name()));
             let action = if *path == edit.path {
                 format!("set {entry}")
@@ -36,18 +39,25 @@ pub(crate) fn report(
                 format!("replace {name} with {entry}")
             };
             let message = if edit.is_seed() {
-                format!("the live Shoot has moved to the Seed {}", quoted(&value))
+                format!("the live Shoot is on the Seed {}", quoted(&value))
             } else {
                 format!("the live Shoot has {entry} in place of this {name}")
             };
             (message, action)
         }
     };
-    let help = format!("Gardener has changed the live Shoot; {action} in the manifest");
+    // Only for the Seed can the same difference come from an edit of the manifest.
+    let help = if edit.is_seed() {
+        format!(
+            "an update cannot move a Shoot, and this one may have been moved; {action} in the manifest"
+        )
+    } else {
+        format!("Gardener has changed the live Shoot; {action} in the manifest")
+    };
     let marked = find_key(edit, shoot).filter(|_| tree.is_collection(node)).unwrap_or(node);
     let report = FindingBuilder::new(tree.span(marked), edit.path.clone(), message)
         .help(&help)
-        .maybe_safe_fix(action, build_fix(edit, shoot));
+        .maybe_safe_fix(action, build_fix(edit, removed, shoot));
     RULE.object_reporter(shoot, out).report(report);
     Some(help)
 }
@@ -58,7 +68,11 @@ fn find_key(edit: &ControllerEdit, shoot: &DecodedObject<'_>) -> Option<NodeId> 
     Some(tree.get(map, edit.path.last_name())?.key)
 }
 
-fn build_fix(edit: &ControllerEdit, shoot: &DecodedObject<'_>) -> Option<Edit> {
+fn build_fix(
+    edit: &ControllerEdit,
+    removed: &[&FieldPath],
+    shoot: &DecodedObject<'_>,
+) -> Option<Edit> {
     let tree = &shoot.document.tree;
     let path = &edit.path;
     let is_redundant = |(field, value): &&(_, Json)| {
@@ -67,8 +81,7 @@ fn build_fix(edit: &ControllerEdit, shoot: &DecodedObject<'_>) -> Option<Edit> {
     };
     let Some((field, value)) = edit.successor.as_ref().filter(|successor| !is_redundant(successor))
     else {
-        let remove = if path.is_element() { remove_enclosing_item } else { remove_field };
-        return remove(path, shoot);
+        return remove_among(path, removed, shoot);
     };
     // If the manifest has both fields, which of them is meant is not known.
     if field != path && field.find_node(tree, shoot.object.node).is_some() {

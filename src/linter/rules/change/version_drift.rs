@@ -40,10 +40,12 @@ pub(crate) fn report_actual(
         .value(*stored.version)
         .also_in_object(export, stored.version.span, "stored version");
     let title = format!("set the running version {version}");
-    let edit = replace_scalar(shoot.text, field.version, *stored.version);
+    // A partial version is written so that it floats.
+    let edit =
+        replace_scalar(shoot.text, field.version, *stored.version).filter(|_| field.is_complete());
     let report = match find_cause(shoot, field, export, stored) {
         // The summary does not count this fix, because only rendering again can verify it.
-        DriftCause::Maintenance if is_rendered => report
+        DriftCause::Maintenance if is_rendered && field.is_complete() => report
             .help(format!(
                 "if Gardener updated the Shoot during maintenance, set {version} for this Shoot \
                  to keep that update, by hand or with `cpcap lint --fix`"

@@ -180,6 +180,7 @@ fn report<'a>(
         message,
     )
     .help(help)
+    .members(machines.iter().map(|machine| *machine.machine_type.name))
     .also(machine.machine_type.name.span, "affected machine type");
     if let DefaultingFailure::Inactive(version) = failure
         && let Some(version) = image_versions().find(|other| other.version_index == version)

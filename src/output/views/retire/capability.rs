@@ -114,16 +114,21 @@ impl CapabilityView<'_> {
         let spelling =
             value.map_or_else(|| capability.to_owned(), |value| format!("{capability}={value}"));
         let word = value.unwrap_or(capability);
+        // Without it, `retire` would edit the parent's entry of the same name.
+        let project = self.plan.profile.project_name();
+        let scope = project
+            .map(|name| format!(" --profile-name {}", quote_argument(&name)))
+            .unwrap_or_default();
         match need {
             CapabilityNeed::MachineType { name, pools } => {
                 let users = if pools.is_empty() { String::new() } else { format!(", and is used by {}", self.name(pools)) };
                 format!(
-                    "Machine type {name} has only `{word}`{users}. Retire it: `cpcap retire machine-type {}`",
+                    "Machine type {name} has only `{word}`{users}. Retire it: `cpcap retire machine-type {}{scope}`",
                     quote_argument(name)
                 )
             }
             CapabilityNeed::Version { image, version } => format!(
-                "Every flavor of {image} {version} has only `{word}`. Retire that version: `cpcap retire image {} {}`",
+                "Every flavor of {image} {version} has only `{word}`. Retire that version: `cpcap retire image {} {}{scope}`",
                 quote_argument(image),
                 quote_argument(version)
             ),
@@ -147,7 +152,7 @@ impl CapabilityView<'_> {
                 let remedy = if value.is_some() {
                     "Add a flavor for the hardware, or retire the machine types".to_owned()
                 } else {
-                    format!("Retire the values that it tells apart: `cpcap retire capability {}=VALUE`", quote_argument(capability))
+                    format!("Retire the values that it tells apart: `cpcap retire capability {}=VALUE{scope}`", quote_argument(capability))
                 };
                 format!("The answer for {} with {version} would change ({before} → {after}). {remedy}", self.name(machine_types))
             }

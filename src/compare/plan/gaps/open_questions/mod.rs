@@ -9,9 +9,8 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::references::refers_to_profile;
 use crate::analysis::uses::UsageIndex;
 use crate::base::source::Place;
-use crate::compare::plan::pairs::objects::{
-    ComparedRevisions, ObjectPair, removed_objects, removes_entries, removes_offered_entries,
-};
+use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removed_objects};
+use crate::compare::plan::pairs::removals::Removal;
 use crate::compare::plan::pairs::selection::FileSelection;
 use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
 
@@ -39,8 +38,9 @@ pub(crate) fn find_open_questions<'a>(
     let mut questions = Vec::new();
     let removed = removed_objects(pairs);
     let old_uses = (!removed.is_empty()).then(|| before.uses_as_written());
-    for pair in pairs.iter().filter(|pair| pair.is_selected && removes_entries(pair)) {
-        let Some(item) = pair.item() else {
+    for pair in pairs.iter().filter(|pair| pair.is_selected) {
+        let removal = revisions.classify_removal(pair);
+        let Some(item) = pair.item().filter(|_| removal != Removal::Nothing) else {
             continue;
         };
         let question = |reason, users| OpenQuestion {
@@ -59,7 +59,7 @@ pub(crate) fn find_open_questions<'a>(
                 .as_ref()
                 .and_then(|uses| find_removed_users(pair, &removed, uses, revisions));
             questions.extend(users.map(|users| question(OpenReason::RemovedUsers, users)));
-        } else if had_shoots || removes_offered_entries(pair, revisions.settings.now) {
+        } else if had_shoots || removal == Removal::OfferedEntries {
             let reason = OpenReason::NoShoots {
                 removed: had_shoots,
                 elsewhere: items.iter().any(|shoot| refers_to_profile(shoot, item)),
@@ -131,11 +131,6 @@ fn find_duplicate_shoots<'a>(
         })
     });
     duplicates.map(|group| OpenQuestion::pairing(&group)).collect()
-}
-
-/// Whether any selected profile loses something that Shoots may use.
-pub(crate) fn any_removes_entries(pairs: &[ObjectPair<'_>]) -> bool {
-    pairs.iter().any(|pair| pair.is_selected && removes_entries(pair))
 }
 
 /// The locations of the `removed` objects that use an entry which this profile loses. The API server
