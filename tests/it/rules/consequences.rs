@@ -681,7 +681,11 @@ fn two_mistakes_do_not_hide_each_other() {
                                 == (cause.rule, &cause.field, cause.place)
                         });
                         let Some(cause_finding) = cause_finding else {
-                            // `together` has only the errors.
+                            // `together` has only the errors, and of those only the new ones.
+                            let cause_key = (cause.rule, cause.field.to_string());
+                            if before.contains(&(finding.subject.document, cause_key)) {
+                                continue;
+                            }
                             let severity =
                                 cpcap::internal::linter::rules::find(cause.rule).unwrap().severity;
                             assert_ne!(severity, Severity::Error, "{} is not reported", cause.rule);
