@@ -67,7 +67,7 @@ class Size:
     projects: int = 30
     shoots: int = 300
 
-    def scale(self, factor: float) -> "Size":
+    def scale(self, factor: float) -> Size:
         return Size(*(round(count * factor) for count in vars(self).values()))
 
 

@@ -10,7 +10,7 @@
 # Options that write, such as `--fix`, need a mount without `:ro` and `--user "$(id -u):$(id -g)"`.
 ARG BINARY=built
 
-FROM rust:1.95-alpine AS built
+FROM rust:1.100-alpine AS built
 # Alpine removes old package versions, so they cannot be pinned.
 # hadolint ignore=DL3018
 RUN apk add --no-cache bash musl-dev python3

@@ -36,7 +36,7 @@ jobs:
           && '["lint test scripts docs extended", "compatibility platforms packages", "exhaustive", "installations"]'
           || '["lint test scripts docs extended", "compatibility platforms packages"]') }}
     runs-on: ubuntu-24.04
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: 120
     permissions:
       contents: read
@@ -46,6 +46,13 @@ jobs:
           persist-credentials: false
           # The step `compatibility` builds the last release.
           fetch-depth: 0
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: rustup component add clippy rustfmt
       # git rejects a checkout that the container user does not own.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -76,18 +83,6 @@ jobs:
       - run: cargo build --locked
       - run: tools/smoke-test target/debug/cpcap
         shell: bash
-
-  minimum-rust:
-    runs-on: ubuntu-24.04
-    container: rust:1.90-bookworm
-    timeout-minutes: 30
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - run: cargo check --locked
 
   # cargo-deny clones the RustSec advisory database.
   advisories:

@@ -14,9 +14,9 @@ concurrency:
 
 env:
   # Pinned for reproducible builds.
-  RUST: "1.95.0"
+  RUST: "1.100.1"
   CYCLONEDX: cargo-cyclonedx@0.5.10
-  MATURIN: maturin@1.16.0
+  MATURIN: maturin@1.17.3
   CARGO_TERM_COLOR: always
 
 jobs:
@@ -52,10 +52,10 @@ jobs:
       matrix:
         include:
           # The container sets the oldest glibc that the binary runs on.
-          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, container: "rust:1.95-bookworm" }
-          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
-          - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, container: "rust:1.95-bookworm" }
-          - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, container: "rust:1.100-bookworm" }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, container: "rust:1.100-bookworm" }
+          - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, container: "rust:1.100-bookworm" }
+          - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, container: "rust:1.100-bookworm" }
           - { target: x86_64-apple-darwin, runner: macos-15-intel }
           - { target: aarch64-apple-darwin, runner: macos-15 }
           - { target: x86_64-pc-windows-msvc, runner: windows-2022 }
@@ -110,6 +110,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - uses: actions/download-artifact@v4
         with:
           pattern: binary-*
@@ -153,7 +156,7 @@ jobs:
   reproducible:
     needs: package
     runs-on: ubuntu-24.04
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: 90
     permissions:
       contents: read

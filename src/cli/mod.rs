@@ -34,7 +34,6 @@ use commands::{
 };
 
 /// Runs cpcap with the arguments, streams, clock and environment of the process.
-#[must_use]
 pub fn main() -> ExitCode {
     signals::handle_file_size_limit();
     io::with_process_io(|io| run(std::env::args_os(), io)).into()

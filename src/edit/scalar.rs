@@ -3,7 +3,7 @@
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeValue};
+use crate::base::yaml;
 
 /// Words that YAML 1.1 parsers read as a boolean or null.
 const TYPED_WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
@@ -17,10 +17,7 @@ fn needs_quotes(text: &str) -> bool {
     if text.starts_with(|first: char| first.is_ascii_alphabetic()) {
         return TYPED_WORDS.iter().any(|word| word.eq_ignore_ascii_case(text));
     }
-    !yaml::read(text).first().is_some_and(|document| {
-        let tree = &document.tree;
-        tree.root().is_some_and(|root| tree.value(root) == NodeValue::String(text))
-    })
+    !yaml::reads_as_string(text)
 }
 
 /// Renders a string in the quoting style of the scalar `existing`, adding quotes if required.

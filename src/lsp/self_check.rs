@@ -96,7 +96,7 @@ impl ProbeClient<'_> {
     fn receive(&mut self) {
         for message in self.server.take_outgoing() {
             match message {
-                Message::Response(Response { error: Some(error), .. }) => {
+                Message::Response(Response { response_result: Err(error), .. }) => {
                     self.errors += &format!("cpcap: {}\n", error.message);
                 }
                 Message::Notification(notification)

@@ -187,7 +187,7 @@ impl<'a> LanguageServer<'a> {
             Message::Response(response) => {
                 if self.settings_request.as_ref() == Some(&response.id) {
                     self.settings_request = None;
-                    if let Some(Json::Array(sections)) = response.result {
+                    if let Ok(Json::Array(sections)) = response.response_result {
                         sections.iter().for_each(|settings| self.configure(settings));
                     }
                 }

@@ -50,7 +50,7 @@ impl<'a> TestClient<'a> {
 
     fn ask(&mut self, method: &str, params: Json) {
         let answer = self.request(method, params);
-        assert!(answer.error.is_none(), "{method}: {:?}", answer.error);
+        assert!(answer.response_result.is_ok(), "{method}: {:?}", answer.response_result);
     }
 
     fn request(&mut self, method: &str, params: Json) -> Response {
@@ -209,7 +209,7 @@ fn suppression_comments_are_verified_in_one_parse() {
     editor.open("untitled:a", &text);
     let document = json!({"uri": "untitled:a"});
     let found = editor.request("textDocument/diagnostic", json!({"textDocument": document}));
-    let found = found.result.expect("findings");
+    let found = found.response_result.expect("findings");
     let found: Vec<&Json> = found["items"].as_array().expect("findings").iter().collect();
     assert!(found.len() >= 400, "{}", found.len());
     let mut actions = |context: Json| {
@@ -217,7 +217,7 @@ fn suppression_comments_are_verified_in_one_parse() {
             json!({"start": {"line": 0, "character": 0}, "end": {"line": 999, "character": 0}});
         let params = json!({"textDocument": document, "range": range, "context": context});
         READINGS.set(0);
-        let all = editor.request("textDocument/codeAction", params).result;
+        let all = editor.request("textDocument/codeAction", params).response_result.ok();
         let all = all.expect("actions");
         let all = all.as_array().expect("actions").iter();
         let silence = |action: &&Json| {
@@ -245,7 +245,7 @@ fn suppression_comments_are_verified_in_one_parse() {
             "context": {"diagnostics": []},
         });
         READINGS.set(0);
-        let all = editor.request("textDocument/codeAction", params).result;
+        let all = editor.request("textDocument/codeAction", params).response_result.ok();
         (all.expect("actions").as_array().map_or(0, Vec::len), READINGS.get())
     };
     assert!(silenced > 0 && reloads <= 13, "{silenced} {reloads}");
@@ -319,8 +319,8 @@ fn findings_are_cached_until_the_date_changes() {
         let hints = editor
             .request("textDocument/inlayHint", json!({"textDocument": document, "range": range}));
         let at = editor.server.cached_findings.values().map(|known| known.computed_at).max();
-        assert!(hints.error.is_none());
-        answers.push((found.result, at, editor.server.now(1)));
+        assert!(hints.response_result.is_ok());
+        answers.push((found.response_result.ok(), at, editor.server.now(1)));
     }
     assert_eq!(answers[0], answers[1]);
     assert_ne!(answers[1].0, answers[2].0);
@@ -397,7 +397,7 @@ fn a_panic_fails_only_one_request() {
         // Invalidate the cache, which would not need the clock.
         editor.edit(uri);
         for (method, params) in requested {
-            let error = editor.request(method, params.clone()).error;
+            let error = editor.request(method, params.clone()).response_result.err();
             let code = error.map(|error| error.code);
             assert_eq!(code, Some(ErrorCode::InternalError as i32), "{method}");
         }

@@ -29,7 +29,7 @@ class Call:
     arguments: tuple[str, ...]
     renderers: Renderers = Renderers.WORKING
 
-    def extend(self, *arguments: str) -> "Call":
+    def extend(self, *arguments: str) -> Call:
         return Call(self.arguments + arguments, self.renderers)
 
     def __str__(self) -> str:

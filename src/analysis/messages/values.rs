@@ -2,6 +2,8 @@
 
 use serde_json::Value;
 
+use crate::base::yaml;
+
 /// Writes a value as YAML on one line.
 pub(crate) fn format_flow(value: &Value) -> String {
     match value {
@@ -24,7 +26,7 @@ fn format_string(text: &str) -> String {
     let is_simple = |character: char| character.is_alphanumeric() || " ./_-*".contains(character);
     let is_plain = text.starts_with(char::is_alphanumeric)
         && text.chars().all(is_simple)
-        && serde_yaml::to_string(&text).is_ok_and(|written| written.trim_end() == text);
+        && yaml::reads_as_string(text);
     if is_plain { text.to_owned() } else { Value::from(text).to_string() }
 }
 

@@ -7,7 +7,7 @@ use super::trials::Effort;
 use super::trials::FindingOrigin;
 use crate::base::finding::{Edit, Finding, Fix};
 use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{self, NodeValue};
+use crate::base::yaml;
 
 /// What a fix may change in the values or in a patch.
 #[derive(Clone, PartialEq, Eq)]
@@ -114,10 +114,7 @@ impl SourceMap<'_> {
 
 /// Whether a text needs no quotes, even in a flow collection.
 fn is_plain_string(text: &str) -> bool {
-    let documents = yaml::read(text);
-    let value =
-        documents.first().and_then(|document| Some(document.tree.value(document.tree.root()?)));
-    value == Some(NodeValue::String(text)) && !text.contains([',', '[', ']', '{', '}'])
+    yaml::reads_as_string(text) && !text.contains([',', '[', ']', '{', '}'])
 }
 
 fn have_same_value(one: &str, other: &str) -> bool {

@@ -282,7 +282,6 @@ pub(crate) fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
 }
 
 /// All versions in the same list as an entry.
-#[must_use]
 pub(crate) fn sibling_versions<'p, 't>(
     spec: &'p CloudProfile<'t>,
     entry: EntryKey<'_>,

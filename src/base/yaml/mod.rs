@@ -122,6 +122,14 @@ pub fn read(text: &str) -> Vec<YamlDocument<'_>> {
     })
 }
 
+/// Whether `text`, written without quotes, is read as the same string.
+pub(crate) fn reads_as_string(text: &str) -> bool {
+    read(text).first().is_some_and(|document| {
+        let tree = &document.tree;
+        tree.root().is_some_and(|root| tree.value(root) == NodeValue::String(text))
+    })
+}
+
 /// Parses with the general parser only. Tests use it as the reference for the fast parser.
 #[doc(hidden)]
 #[must_use]

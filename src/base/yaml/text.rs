@@ -41,10 +41,10 @@ pub(crate) fn detect_utf16(bytes: &[u8]) -> Option<bool> {
         [0xFE, 0xFF, ..] => return Some(true),
         _ => {}
     }
-    let head = &bytes[..bytes.len().min(64) & !1];
+    let (pairs, _) = bytes[..bytes.len().min(64)].as_chunks::<2>();
     // In UTF-16, every other byte of ASCII text is zero. A stray NUL in UTF-8 does not match this.
     let zero = |side: usize| {
-        head.len() >= 4 && head.chunks_exact(2).all(|pair| pair[side] == 0 && pair[1 - side] != 0)
+        pairs.len() >= 2 && pairs.iter().all(|pair| pair[side] == 0 && pair[1 - side] != 0)
     };
     if zero(1) {
         Some(false)

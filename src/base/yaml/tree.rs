@@ -463,9 +463,9 @@ impl<'s> Tree<'s> {
                 self.items.extend_from_slice(children);
             }
             PackedContent::PAIRS => {
-                let pairs = children.chunks_exact(2).map(|pair| (pair[0], pair[1]));
+                let (pairs, _) = children.as_chunks();
                 range.first = next_index(&self.pairs);
-                self.pairs.extend(pairs);
+                self.pairs.extend(pairs.iter().map(|&[key, value]| (key, value)));
                 range.count = next_index(&self.pairs) - range.first;
                 range.key_bits = 0;
                 for key in children.iter().step_by(2) {

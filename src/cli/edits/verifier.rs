@@ -77,7 +77,7 @@ impl EditVerifier<'_, '_> {
             return rendered.to_owned();
         }
         let mut volatile = VolatileFields::default();
-        for (_, [first, second]) in self.preview.list_random(name, self.io).iter() {
+        for [first, second] in self.preview.list_random(name, self.io).values() {
             volatile.learn(&parse_objects(first), &parse_objects(second));
         }
         volatile.restore(intended, rendered)

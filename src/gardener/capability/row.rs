@@ -102,7 +102,7 @@ impl<'t> CapabilityColumn<'t> {
 /// preferred value of the highest-priority capability.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CapabilityRow<'t> {
-    known: SmallVec<[u64; 2]>,
+    known: SmallVec<u64, 2>,
     /// Undefined values, sorted. They affect compatibility but not preference.
     unknown: Vec<(usize, &'t str)>,
 }
@@ -215,8 +215,8 @@ impl<'t> BitLayout<'t> {
     }
 
     fn encode(&self, defaults: &[u64], capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        let mut row = CapabilityRow { known: SmallVec::from_slice(defaults), unknown: Vec::new() };
-        let mut seen = SmallVec::<[bool; 16]>::from_elem(false, self.columns.len());
+        let mut row = CapabilityRow { known: SmallVec::from(defaults), unknown: Vec::new() };
+        let mut seen = smallvec::from_elem::<bool, 16>(false, self.columns.len());
         for written in capabilities {
             let Some(index) = self.positions.get(*written.name) else {
                 continue;

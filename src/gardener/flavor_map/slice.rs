@@ -19,7 +19,7 @@ use crate::gardener::provider::lookup::{
 type Lookup<'t> = Result<Artifact<'t>, NoArtifact>;
 
 /// The flavor that the provider extension selects in each class of regions.
-type Selections = SmallVec<[SelectionOutcome; 2]>;
+type Selections = SmallVec<SelectionOutcome, 2>;
 
 pub(super) struct VersionSlice<'m, 't> {
     matcher: &'m Matcher<'m, 't>,

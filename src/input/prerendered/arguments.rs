@@ -20,8 +20,8 @@ pub(crate) fn parse_rendered_paths(
     reader: &mut InputReader<'_>,
     cwd: &Path,
 ) -> CliResult<Vec<RenderedPaths>> {
-    let pairs = values.chunks_exact(2);
-    let pairs = pairs.map(|pair| parse_pair(&pair[0], &pair[1], cwd));
+    let (pairs, _) = values.as_chunks();
+    let pairs = pairs.iter().map(|[old, new]| parse_pair(old, new, cwd));
     let mut outputs = pairs.collect::<CliResult<Vec<_>>>()?;
     let selected = reader.options().landscapes.landscape.as_ref();
     let configured: Vec<String> =

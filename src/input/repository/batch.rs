@@ -63,7 +63,7 @@ impl BatchProcesses {
             let header = process.request_object(id)?.ok_or_else(missing)?;
             let mut blob = Vec::new();
             (&mut process.stdout).take(header.size).read_to_end(&mut blob)?;
-            process.stdout.read_exact(&mut [b'\n'])?;
+            process.stdout.read_exact(&mut [0])?;
             Ok(Some(blob))
         })
     }

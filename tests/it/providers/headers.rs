@@ -154,7 +154,9 @@ fn another_kind_has_fields_of_its_own() {
     let status = |provider: &str| ["ironcore-metal"].iter().all(|other| provider != *other);
     for provider in STRICT {
         let mut others = vec![core];
-        others.extend(Some("GROUP/v1alpha1, kind: WorkerStatus").filter(|_| status(provider)));
+        if status(provider) {
+            others.push("GROUP/v1alpha1, kind: WorkerStatus");
+        }
         for other in others {
             let text = format!("{{apiVersion: {other}, regions: [], count: 1}}");
             assert_eq!(

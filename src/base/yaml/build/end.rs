@@ -160,7 +160,7 @@ fn can_scan_token(text: &str, offset: usize) -> bool {
             before.iter().all(|byte| *byte == b' ')
         }
         Some(b'"' | b'\'') => Parser::new_from_str(rest)
-            .take_while(|event| !matches!(event, Ok((Event::Scalar(..), _))))
+            .take_while(|event| !matches!(event, Ok((Event::Scalar { .. }, _))))
             .all(|event| event.is_ok()),
         _ => !before.contains(&b'\t'),
     }

@@ -6,7 +6,7 @@ mod end;
 use std::borrow::Cow;
 
 use granit_parser::{
-    ErrorKind, Event, Parser, ScalarStyle, ScanError, Span as EventSpan, StructureStyle,
+    ErrorKind, Event, Parser, ScalarKind, ScanError, Span as EventSpan, StructureStyle,
     Tag as EventTag,
 };
 
@@ -118,28 +118,31 @@ impl<'s> TreeBuilder<'s> {
             let tag_span = || span.tag_span().map(|tag| original_span(&tag, repaired));
             let event_span = original_span(&span, repaired);
             match event {
-                Event::Scalar(value, style, anchor, tag) => {
-                    self.scalar(value, style, anchor, tag.as_deref().zip(tag_span()), event_span);
+                Event::Scalar { value, style, anchor_id, tag, .. } => {
+                    let tag = tag.as_deref().zip(tag_span());
+                    self.scalar(value, style.kind(), anchor_id, tag, event_span);
                 }
-                Event::SequenceStart(style, anchor, tag) => {
-                    self.open(true, style, anchor, tag.as_deref().zip(tag_span()), event_span)?;
+                Event::SequenceStart { style, anchor_id, tag, .. } => {
+                    self.open(true, style, anchor_id, tag.as_deref().zip(tag_span()), event_span)?;
                 }
-                Event::MappingStart(style, anchor, tag) => {
-                    self.open(false, style, anchor, tag.as_deref().zip(tag_span()), event_span)?;
+                Event::MappingStart { style, anchor_id, tag, .. } => {
+                    self.open(false, style, anchor_id, tag.as_deref().zip(tag_span()), event_span)?;
                 }
-                Event::SequenceEnd | Event::MappingEnd => self.close(Some(event_span)),
-                Event::Alias(anchor) => {
-                    let target = self.anchors.get(anchor).copied().flatten();
+                Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
+                    self.close(Some(event_span));
+                }
+                Event::Alias { anchor_id, .. } => {
+                    let target = self.anchors.get(anchor_id).copied().flatten();
                     self.alias(target, event_span);
                 }
-                Event::UnresolvedAlias(name) => {
+                Event::UnresolvedAlias { name, .. } => {
                     self.new_repairs
                         .extend(repair::repair_alias_key(self.bytes(), event_span.start as usize));
                     self.problem(ProblemKind::UnknownAnchor(name.into_owned()), event_span);
                     self.alias(None, event_span);
                 }
-                Event::Anchor(_, name) => self.anchor(name.into_owned(), event_span),
-                Event::DocumentEnd => return Ok(event_span.start as usize),
+                Event::Anchor { name, .. } => self.anchor(name.into_owned(), event_span),
+                Event::DocumentEnd { .. } => return Ok(event_span.start as usize),
                 _ => {}
             }
         }
@@ -236,7 +239,7 @@ impl<'s> TreeBuilder<'s> {
     fn scalar(
         &mut self,
         value: Cow<'_, str>,
-        style: ScalarStyle,
+        style: ScalarKind,
         anchor: usize,
         tag: Option<(&EventTag, Span)>,
         event_span: Span,
@@ -245,24 +248,24 @@ impl<'s> TreeBuilder<'s> {
         let flow = self.is_in_flow();
         let start = event_span.start as usize;
         let end = event_span.end as usize;
-        let missing = style == ScalarStyle::Plain && start == end;
+        let missing = style == ScalarKind::Plain && start == end;
         let (text, span, style) = if missing {
             let offset =
                 if anchor != 0 || tag.is_some() { start } else { self.empty_value_offset(start) };
             (Cow::Borrowed(""), Span::at(offset.max(self.last_end)), Style::Plain)
         } else {
             let (span, style) = match style {
-                ScalarStyle::Plain => (event_span, Style::Plain),
                 // These quotes were inserted by a repair.
-                ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted
+                ScalarKind::SingleQuoted | ScalarKind::DoubleQuoted
                     if !matches!(self.bytes()[start], b'\'' | b'"') =>
                 {
                     (event_span, Style::Plain)
                 }
-                ScalarStyle::SingleQuoted => (event_span, Style::SingleQuoted),
-                ScalarStyle::DoubleQuoted => (event_span, Style::DoubleQuoted),
-                ScalarStyle::Literal => (self.block_scalar(event_span), Style::Literal),
-                ScalarStyle::Folded => (self.block_scalar(event_span), Style::Folded),
+                ScalarKind::SingleQuoted => (event_span, Style::SingleQuoted),
+                ScalarKind::DoubleQuoted => (event_span, Style::DoubleQuoted),
+                ScalarKind::Literal => (self.block_scalar(event_span), Style::Literal),
+                ScalarKind::Folded => (self.block_scalar(event_span), Style::Folded),
+                _ => (event_span, Style::Plain),
             };
             (value, span, style)
         };

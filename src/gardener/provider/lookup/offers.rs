@@ -11,7 +11,7 @@ use crate::gardener::provider::lookup::artifact::is_same_result;
 use crate::gardener::provider::lookup::{Artifact, Catalog, FlavorCandidate, NoArtifact};
 
 /// Whether a region has candidates and, for each, the number of its row and whether it lacks a name.
-type RegionKey = (bool, SmallVec<[(usize, bool); 8]>);
+type RegionKey = (bool, SmallVec<(usize, bool), 8>);
 
 /// A version's lookup candidates in several regions.
 #[derive(Debug)]
