@@ -67,7 +67,7 @@ impl Projects {
     pub(crate) fn ownership(&self, shoot: &DecodedObject<'_>) -> Ownership {
         let namespace = *shoot.object.meta.namespace;
         let project = self.0.get(namespace).cloned().unwrap_or_else(|| Ownership {
-            project: namespace.strip_prefix(NAMESPACE_PREFIX).unwrap_or(namespace).to_owned(),
+            project: namespace.trim_prefix(NAMESPACE_PREFIX).to_owned(),
             ..Ownership::default()
         });
         let annotation = ["metadata", "annotations", CREATED_BY];

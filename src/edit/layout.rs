@@ -29,8 +29,8 @@ pub(super) fn format_line_break(column: usize) -> String {
 
 /// Removes one trailing line ending.
 pub(super) fn strip_newline(text: &str) -> &str {
-    let text = text.strip_suffix('\n').unwrap_or(text);
-    text.strip_suffix('\r').unwrap_or(text)
+    let text = text.trim_suffix('\n');
+    text.trim_suffix('\r')
 }
 
 /// Returns the start of the line after `offset`, or the end of the text.

@@ -19,7 +19,8 @@ impl<'e> Patch<'e> {
         let mut edits: Vec<&Edit> = edits.into_iter().collect();
         edits.stable_sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
         edits.dedup();
-        let are_disjoint = edits.windows(2).all(|pair| !spans_conflict(pair[0].span, pair[1].span));
+        let are_disjoint =
+            edits.array_windows().all(|[first, second]| !spans_conflict(first.span, second.span));
         let mut shift = 0;
         let shifts = edits.iter().map(|edit| {
             shift += to_signed_length(edit.text.len()) - to_signed_length(edit.span.len());

@@ -83,7 +83,7 @@ impl SourceLayout<'_> {
         }
         // In a list with comments, an item that has a line of its own goes with that line.
         let rest = self.slice(self.end(item), next_line(self.text, self.end(item))).trim_start();
-        let rest = rest.strip_prefix(',').unwrap_or(rest).trim_start();
+        let rest = rest.trim_prefix(',').trim_start();
         if self.tree.raw(list, self.text).contains('#')
             && self.indentation(self.start(item)).is_some()
             && (rest.is_empty() || rest.starts_with('#'))

@@ -52,8 +52,7 @@ pub(crate) fn content_span(text: &str, value: Spanned<&str>) -> Option<Span> {
     if raw == value.value {
         return Some(value.span);
     }
-    let inner =
-        ['"', '\''].into_iter().find_map(|quote| raw.strip_prefix(quote)?.strip_suffix(quote))?;
+    let inner = ['"', '\''].into_iter().find_map(|quote| raw.strip_circumfix(quote, quote))?;
     (inner == value.value).then(|| Span::new(range.start + 1, range.end - 1))
 }
 

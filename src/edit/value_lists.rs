@@ -70,7 +70,8 @@ impl SourceLayout<'_> {
         let first = self.start(items[0]);
         let dash = self.slice(self.line_start(first), first);
         // What stands between the items belongs to none of them, and stays.
-        let mut gaps = ranges.windows(2).map(|pair| self.slice(pair[0].end, pair[1].start));
+        let mut gaps =
+            ranges.array_windows().map(|[first, second]| self.slice(first.end, second.start));
         let mut written_gaps = 0;
         let mut text = String::new();
         for (index, value) in values {

@@ -58,7 +58,7 @@ pub(crate) fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static
     let name = path.last_name();
     CHANGES.iter().find(|change| match change.effect {
         AddsField(kinds, pattern) | RemovesField(kinds, pattern, _) => {
-            pattern.strip_suffix("[]").unwrap_or(pattern).ends_with(name)
+            pattern.trim_suffix("[]").ends_with(name)
                 && kinds.contains(&kind)
                 && field_names(pattern).eq(path.steps().iter().filter_map(|step| step.name()))
         }

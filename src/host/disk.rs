@@ -268,8 +268,7 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<NamedTempFile> 
 
 /// Whether `name` is the name of one of cpcap's temporary files.
 pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
-    let middle =
-        name.to_str().and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
+    let middle = name.to_str().and_then(|name| name.strip_circumfix(TEMP_PREFIX, TEMP_SUFFIX));
     let consists_of =
         |text: &str, class: fn(&u8) -> bool| !text.is_empty() && text.as_bytes().iter().all(class);
     middle.and_then(|middle| middle.split_once('.')).is_some_and(|(process, random)| {

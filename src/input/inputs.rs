@@ -133,7 +133,7 @@ pub(crate) fn find_files(
     let exclude = Gitignore::empty();
     let mut search = FileSearch {
         is_wanted: |root, path| {
-            let mut names = path.strip_prefix(root).unwrap_or(path).iter();
+            let mut names = path.trim_prefix(root).iter();
             let is_git =
                 |name: &std::ffi::OsStr| GIT_FILES.iter().any(|git_file| name == *git_file);
             (path.is_symlink() || !path.is_dir()) && !names.any(is_git)
@@ -411,7 +411,7 @@ impl<'a> FileSearch<'a> {
         paths.retain(|path| (self.is_wanted)(absolute, path));
         let root = absolute_name(absolute);
         for path in &paths {
-            let relative = path.strip_prefix(absolute).unwrap_or(path);
+            let relative = path.trim_prefix(absolute);
             self.add_match(path, &display_path.join(relative), &root);
         }
         !paths.is_empty()

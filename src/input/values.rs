@@ -304,7 +304,7 @@ fn parse_name(text: &str) -> Result<String, ValueError> {
 
 /// Parses a service account, `NAMESPACE:NAME`.
 pub(crate) fn parse_service_account(text: &str) -> Result<RbacSubject, ValueError> {
-    let name = text.strip_prefix("system:serviceaccount:").unwrap_or(text);
+    let name = text.trim_prefix("system:serviceaccount:");
     match name.split_once(':') {
         Some((namespace, name))
             if !namespace.is_empty() && !name.is_empty() && !name.contains(':') =>

@@ -36,7 +36,7 @@ fn decode_uri(uri: &str, windows: bool) -> Option<String> {
     if !host.is_empty() && !host.eq_ignore_ascii_case("localhost") {
         return windows.then(|| format!("//{host}{path}"));
     }
-    let from_drive = path.strip_prefix('/').unwrap_or(path);
+    let from_drive = path.trim_prefix('/');
     if windows && from_drive.as_bytes().get(1) == Some(&b':') {
         return Some(from_drive.to_owned());
     }

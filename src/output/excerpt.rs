@@ -317,7 +317,7 @@ impl SourceCode for IndexedSource<'_> {
         }
         if bounds(last).len() > LONG_LINE {
             let window_end = start.max(bounds(last).start) + self.window;
-            end = floor_char_boundary(text, window_end.max(to).min(bounds(last).end));
+            end = text.floor_char_boundary(window_end.max(to).min(bounds(last).end));
         }
         let column = source.position(Span::at(start).start).column as usize - 1;
         let data = &text.as_bytes()[start..end];
@@ -342,12 +342,5 @@ fn crop_start(source: &Source, span: Span, window: usize) -> Option<usize> {
         return None;
     }
     let start = (span.start as usize).saturating_sub(window / 3);
-    Some(floor_char_boundary(source.text(), start.max(line.start)))
-}
-
-fn floor_char_boundary(text: &str, mut offset: usize) -> usize {
-    while !text.is_char_boundary(offset) {
-        offset -= 1;
-    }
-    offset
+    Some(source.text().floor_char_boundary(start.max(line.start)))
 }

@@ -357,8 +357,7 @@ mod tests {
                 ("cell", format!("| h |\n| --- |\n| {} |", escape_cell(text))),
             ] {
                 let (found, is_markup) = rendered(&markdown);
-                let found =
-                    if form == "cell" { found.strip_prefix('h').unwrap_or(&found) } else { &found };
+                let found = if form == "cell" { found.trim_prefix('h') } else { &found };
                 assert!(
                     !is_markup && seen(found) == seen(text),
                     "{form}: {text:?} {markdown:?} {found:?}"

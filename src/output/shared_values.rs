@@ -81,7 +81,7 @@ impl<K: Eq + Hash> SharedValues<K> {
                 }
                 out.push_str(line);
             }
-            out.push_str(rest.strip_prefix('"').unwrap_or(rest));
+            out.push_str(rest.trim_prefix('"'));
         }
         Ok(out)
     }

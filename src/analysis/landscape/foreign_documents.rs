@@ -111,9 +111,7 @@ fn mentions_kind(text: &str, top_level_only: bool, is_match: impl Fn(&str) -> bo
         let value = value.trim_start_matches(blank).trim_start_matches(['"', '\'']);
         let word =
             &value[..value.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(value.len())];
-        starts_word
-            && (first || !top_level_only)
-            && is_match(word.strip_suffix("List").unwrap_or(word))
+        starts_word && (first || !top_level_only) && is_match(word.trim_suffix("List"))
     })
 }
 

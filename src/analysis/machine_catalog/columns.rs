@@ -117,11 +117,11 @@ fn read_memory_heading(letters: &str) -> Option<f64> {
     let names = [("memory", GIB), ("mem", GIB), ("ram", MIB)];
     let (rest, default) =
         names.into_iter().find_map(|(name, unit)| Some((letters.strip_prefix(name)?, unit)))?;
-    let rest = rest.strip_prefix("size").unwrap_or(rest);
+    let rest = rest.trim_prefix("size");
     if rest.is_empty() {
         return Some(default);
     }
-    read_memory_unit(rest.strip_prefix("in").unwrap_or(rest))
+    read_memory_unit(rest.trim_prefix("in"))
 }
 
 /// Returns a unit in MiB. The clouds write `GB` for GiB.

@@ -21,9 +21,7 @@ impl SubstitutedScalar {
             let Some((before, after)) = field.text.split_once(&self.substitute) else { continue };
             let former = changed.removed.iter().filter(|former| former.path == field.path);
             let candidates: Vec<(&Field, &str)> = former
-                .filter_map(|former| {
-                    Some((former, former.text.strip_prefix(before)?.strip_suffix(after)?))
-                })
+                .filter_map(|former| Some((former, former.text.strip_circumfix(before, after)?)))
                 .collect();
             if candidates.iter().any(|(former, text)| self.arrives(former, text)) {
                 continue;

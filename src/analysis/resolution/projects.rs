@@ -84,6 +84,6 @@ fn read_project(object: InputObject<'_>) -> Option<(&str, &str)> {
 /// Reads the project's name from the technical ID of a Shoot, `shoot--PROJECT--NAME`.
 pub(crate) fn read_project_name(shoot: InputObject<'_>) -> Option<&str> {
     let id = shoot.get("status.technicalID").string().value;
-    let rest = id.strip_prefix("shoot--")?.strip_suffix(shoot.name)?;
+    let rest = id.strip_circumfix("shoot--", shoot.name)?;
     rest.strip_suffix("--").filter(|name| !name.is_empty())
 }

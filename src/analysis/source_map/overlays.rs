@@ -136,7 +136,7 @@ impl<'n> OverlaySearch<'_, 'n> {
 impl Kustomization {
     /// Returns `None` if no object of its output can have that name.
     fn undo_renaming<'n>(&self, object: OutputName<'n>) -> Option<OutputName<'n>> {
-        let name = object.name.strip_prefix(&self.prefix)?.strip_suffix(&self.suffix)?;
+        let name = object.name.strip_circumfix(&self.prefix, &self.suffix)?;
         if self.namespace.is_empty() {
             return Some(OutputName { name, ..object });
         }

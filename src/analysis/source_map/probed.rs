@@ -94,8 +94,8 @@ impl Probe<'_, '_> {
     /// The marked object counts only as far as it has the same structure.
     fn list_twins(&self, levels: &[Level]) -> Option<Vec<NodeId>> {
         let mut twins = vec![self.marked_tree.root()?];
-        for pair in levels.windows(2) {
-            twins.push(self.find_twin(pair[0].node, twins[twins.len() - 1], pair[1].step?)?);
+        for [parent, child] in levels.array_windows() {
+            twins.push(self.find_twin(parent.node, twins[twins.len() - 1], child.step?)?);
         }
         Some(twins)
     }

@@ -337,7 +337,7 @@ pub(crate) fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
 /// without exactly three components is completed. Both components of `major.minor` must match,
 /// otherwise only the first (shoot.md, "Defaulting by the mutator").
 pub(crate) fn may_complete_to(written: &str, version: &str) -> bool {
-    let [written, version] = [written, version].map(|text| text.strip_prefix('v').unwrap_or(text));
+    let [written, version] = [written, version].map(|text| text.trim_prefix('v'));
     let both_of_two = written.split('.').count() == 2;
     let compared = if both_of_two { 2 } else { 1 };
     let mut both = written.split('.').zip(version.split('.')).take(compared);

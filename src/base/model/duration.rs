@@ -66,7 +66,7 @@ impl Duration {
     pub fn parse(text: &str) -> Result<Duration, DurationError> {
         let (negative, mut rest) = match text.strip_prefix('-') {
             Some(rest) => (true, rest),
-            None => (false, text.strip_prefix('+').unwrap_or(text)),
+            None => (false, text.trim_prefix('+')),
         };
         if rest.is_empty() {
             return Err(DurationError::Empty);

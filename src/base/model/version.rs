@@ -65,7 +65,7 @@ impl<'a> Version<'a> {
         if !build.is_none_or(are_identifiers) || !pre.is_none_or(is_pre_release) {
             return None;
         }
-        let mut groups = core.strip_prefix('v').unwrap_or(core).split('.');
+        let mut groups = core.trim_prefix('v').split('.');
         let major = parse_number(groups.next()?)?;
         let minor = groups.next().map_or(Some(0), parse_number)?;
         let patch = groups.next().map_or(Some(0), parse_number)?;

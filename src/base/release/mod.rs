@@ -198,7 +198,7 @@ impl std::str::FromStr for GardenerRelease {
     type Err = ParseReleaseError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let parts = text.strip_prefix('v').unwrap_or(text).split('.');
+        let parts = text.trim_prefix('v').split('.');
         let numbers: Option<Vec<u64>> = parts.map(|part| part.parse().ok()).collect();
         match numbers.as_deref() {
             Some(&[1, minor]) => Ok(Self::new(minor, 0)),

@@ -51,7 +51,7 @@ fn is_number(text: &str, max_digits: usize) -> bool {
 
 /// A duration such as `1h30m` has several parts.
 fn is_quantity(text: &str) -> bool {
-    let mut rest = text.strip_prefix('-').unwrap_or(text);
+    let mut rest = text.trim_prefix('-');
     for _ in 0..3 {
         let unit = rest.trim_start_matches(|next: char| next.is_ascii_digit());
         let next = unit.trim_start_matches(|next: char| !next.is_ascii_digit());
@@ -70,7 +70,7 @@ fn is_quantity(text: &str) -> bool {
 
 /// This includes decimal numbers. The last part of an image version can be a date.
 fn is_version(text: &str) -> bool {
-    let text = text.strip_prefix('v').unwrap_or(text);
+    let text = text.trim_prefix('v');
     let (release, suffix) = text.split_once('-').unwrap_or((text, ""));
     let word = suffix.trim_matches(|next: char| next.is_ascii_digit() || next == '.');
     let parts: Vec<&str> = release.split('.').collect();

@@ -9,7 +9,7 @@ const QUOTES: [char; 3] = ['"', '\'', '\\'];
 
 /// Whether a value cannot be a secret under any key: it is empty, a boolean, or a variable.
 pub(super) fn is_inert(text: &str) -> bool {
-    let variable = text.strip_prefix("${").and_then(|rest| rest.strip_suffix('}'));
+    let variable = text.strip_circumfix("${", '}');
     text.is_empty()
         || ["true", "false"].iter().any(|word| text.eq_ignore_ascii_case(word))
         || variable.is_some_and(|name| name.chars().all(|c| c.is_ascii_uppercase() || c == '_'))

@@ -507,10 +507,7 @@ impl Source {
         }
         let line = self.line_index(offset);
         let start = self.line_starts()[line] as usize;
-        let mut end = (offset as usize).clamp(start, self.text.len());
-        while !self.text.is_char_boundary(end) {
-            end -= 1;
-        }
+        let end = self.text.floor_char_boundary((offset as usize).max(start));
         // The character index is worth building only for very long lines.
         let before = match self.text.as_bytes().get(start..end) {
             Some(bytes) if bytes.len() <= BLOCK => count_characters(bytes),

@@ -14,7 +14,7 @@ pub(crate) struct Measurement<'c> {
 impl<'c> Measurement<'c> {
     /// Returns `None` unless `cell` starts with a well-formed number.
     pub(crate) fn parse(cell: &'c str) -> Option<Self> {
-        let cell = cell.strip_prefix('+').unwrap_or(cell);
+        let cell = cell.trim_prefix('+');
         let unit = cell.trim_start_matches(|character: char| {
             character.is_ascii_digit()
                 || MARKS.contains(&character)

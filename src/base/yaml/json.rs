@@ -17,7 +17,7 @@ pub(crate) fn looks_like_json(text: &str) -> bool {
 
 /// Skips a byte order mark and leading whitespace.
 fn skip_preamble(text: &str) -> &str {
-    text.strip_prefix('\u{feff}').unwrap_or(text).trim_start()
+    text.trim_prefix('\u{feff}').trim_start()
 }
 
 /// How a stream that began like JSON ended.

@@ -38,7 +38,7 @@ impl Placeholder {
     /// The name under which the `variables` setting defines it.
     pub(crate) fn name<'t>(&self, text: &'t str) -> &'t str {
         let text = &text[self.range.clone()];
-        let inner = text.strip_prefix("__").and_then(|rest| rest.strip_suffix("__"));
+        let inner = text.strip_circumfix("__", "__");
         let is_delimiter = |character: char| !character.is_alphanumeric() && character != '_';
         inner.unwrap_or_else(|| text.trim_matches(is_delimiter))
     }

@@ -47,7 +47,7 @@ fn quote_separator_lines(text: String) -> String {
         if !line.starts_with("---") {
             return format!("{line}\n");
         }
-        let length = line.strip_suffix(':').unwrap_or(line).len();
+        let length = line.trim_suffix(':').len();
         let (plain, rest) = line.split_at(line.find(": ").unwrap_or(length));
         format!("'{}'{rest}\n", plain.replace('\'', "''"))
     };

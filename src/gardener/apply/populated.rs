@@ -66,7 +66,7 @@ impl PopulatedField {
             Populator::DefaultDomain => {
                 let [name, namespace] = ["metadata.name", "metadata.namespace"]
                     .map(|path| *field_at(shoot, path).string());
-                let project = namespace.strip_prefix("garden-").unwrap_or(namespace);
+                let project = namespace.trim_prefix("garden-");
                 value.string().starts_with(&format!("{name}.{project}."))
             }
             Populator::NodeMask => *value.integer() == default_mask_size(shoot, release),

@@ -33,7 +33,7 @@ impl NoDefaultVersion {
 
 /// An invalid prefix matches every valid version.
 fn has_version_with_prefix(matcher: &Matcher<'_, '_>, image: &str, prefix: &str) -> bool {
-    let prefix = VersionPrefix::parse(prefix.strip_prefix('v').unwrap_or(prefix));
+    let prefix = VersionPrefix::parse(prefix.trim_prefix('v'));
     matcher
         .versions()
         .iter()

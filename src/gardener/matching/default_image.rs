@@ -151,7 +151,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         None => search.find_first_image().ok_or(DefaultFault::NoImageFits)?,
     };
     let written = request.version.unwrap_or_default();
-    let written = written.strip_prefix('v').unwrap_or(written);
+    let written = written.trim_prefix('v');
     if written.split('.').count() == 3 {
         return Ok(DefaultImageVersion::Kept);
     }

@@ -87,7 +87,7 @@ impl VersionPattern {
     /// Like [`Self::parse`], with a typed error.
     pub(crate) fn new(text: &str) -> Result<Self, InvalidGlob> {
         let name = NamePattern::new(text)?;
-        let bare = text.strip_prefix('v').unwrap_or(text);
+        let bare = text.trim_prefix('v');
         // Three components form a full version, not a prefix.
         let prefix = if name.is_glob() || bare.split('.').count() == 3 {
             None

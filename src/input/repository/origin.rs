@@ -46,7 +46,7 @@ impl Origin {
                 .and_then(|name| repository.find_branch_name(name))
                 .or_else(|| repository.find_branch_name(&repository.default_branch().ok()?.name))
         });
-        let branch = branch.strip_prefix("refs/heads/").unwrap_or(branch);
+        let branch = branch.trim_prefix("refs/heads/");
         target.as_ref().is_none_or(|target| target == branch)
     }
 
@@ -67,7 +67,7 @@ impl Origin {
         let repository = &self.repository;
         let is_exact = name.starts_with("refs/") || name.bytes().all(|c| c.is_ascii_hexdigit());
         repository
-            .branch(name.strip_prefix("refs/heads/").unwrap_or(name))
+            .branch(name.trim_prefix("refs/heads/"))
             .or_else(|_| repository.resolve_in(if is_exact { "" } else { "refs/tags/" }, name))
             .ok()
     }
@@ -83,7 +83,7 @@ pub(crate) fn normalize_url(url: &str) -> String {
     let host = authority.rsplit('@').next().unwrap_or_default();
     let host = host.split(':').next().unwrap_or_default();
     let path = path.trim_matches('/');
-    let path = path.strip_suffix(".git").unwrap_or(path);
+    let path = path.trim_suffix(".git");
     // Azure DevOps and Bitbucket Server have different paths for each protocol.
     let path = path.trim_start_matches("v3/").trim_start_matches("scm/");
     format!("{}/{}", host.trim_start_matches("ssh."), path.replace("/_git/", "/"))

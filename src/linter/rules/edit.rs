@@ -93,7 +93,7 @@ pub(super) fn add_duplicate_removal(
 pub(super) fn sort_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
     edits.stable_sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
     edits.dedup();
-    let overlap = edits.windows(2).any(|pair| matches!(pair, [a, b] if a.span.end > b.span.start));
+    let overlap = edits.array_windows().any(|[a, b]| a.span.end > b.span.start);
     if overlap { Vec::new() } else { edits }
 }
 

@@ -93,7 +93,7 @@ fn word_suffix<'t>(
     let end = end.map_or(rest.len(), |(index, _)| index);
     let mut after = &rest[end..];
     if let Some(quote) = quote {
-        after = after.strip_prefix(quote).unwrap_or(after);
+        after = after.trim_prefix(quote);
     }
     Some((&rest[..end], after.trim_start().starts_with(':')))
 }

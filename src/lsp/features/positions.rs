@@ -65,10 +65,7 @@ impl<'s> PositionConverter<'s> {
         let line = self.source.line_index(byte);
         let span = self.source.line_span(line);
         let text = self.source.slice(span);
-        let mut end = (byte.clamp(span.start, span.end) - span.start) as usize;
-        while !text.is_char_boundary(end) {
-            end -= 1;
-        }
+        let end = text.floor_char_boundary(byte.saturating_sub(span.start) as usize);
         let character = match self.encoding {
             PositionEncoding::Utf8 => end,
             PositionEncoding::Utf16 => text[..end].encode_utf16().count(),

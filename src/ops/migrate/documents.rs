@@ -167,7 +167,7 @@ impl SplitDocuments {
     /// Returns the part of a unit's text that goes into the file, unless an edit reached beyond it.
     pub(crate) fn strip_frame<'t>(&self, unit: usize, text: &'t str) -> Option<&'t str> {
         let DocumentOrigin { head, tail, .. } = &self.origins[unit];
-        text.strip_prefix(head)?.strip_suffix(tail)
+        text.strip_circumfix(head, tail)
     }
 
     /// Reassembles the files from their units, which must pass [`Self::strip_frame`].

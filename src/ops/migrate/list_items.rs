@@ -17,7 +17,7 @@ pub(super) fn split_list(text: &str, document: &YamlDocument<'_>) -> Option<Vec<
     items.iter().filter(is_profile).nth(1)?;
     let ranges: Vec<_> =
         items.iter().map(|item| extend_item(text, tree.span(*item).range())).collect();
-    if ranges.windows(2).any(|pair| pair[0].end > pair[1].start) {
+    if ranges.array_windows().any(|[first, second]| first.end > second.start) {
         return None;
     }
     let head = &text[..ranges.first()?.start];

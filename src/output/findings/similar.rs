@@ -142,7 +142,8 @@ impl SimilarFindings<'_> {
     /// Returns the help of the other errors in a small group, unless they share it. Each of them
     /// must be fixed, and may need another remedy.
     pub(super) fn list_other_helps(&self, sources: &Sources) -> Vec<String> {
-        let is_shared = self.others.windows(2).all(|pair| pair[0].help == pair[1].help);
+        let is_shared =
+            self.others.array_windows().all(|[first, second]| first.help == second.help);
         if self.first.severity != Severity::Error || self.others.len() >= MAX_UNGROUPED || is_shared
         {
             return Vec::new();

@@ -105,7 +105,7 @@ pub(super) fn classify_node<'t>(
     contents.push(match (*api_version, *kind) {
         (Some(API_VERSION), Some(name)) => match ObjectKind::from_name(name) {
             Some(kind) => DocumentContent::Object(read_recognized(cursor, node, kind, prefix)),
-            None if is_skipped_kind(name.strip_suffix("List").unwrap_or(name)) => {
+            None if is_skipped_kind(name.trim_suffix("List")) => {
                 DocumentContent::Foreign(skipped(prefix))
             }
             None => DocumentContent::Unknown(read_unrecognized(cursor, true, prefix)),

@@ -82,7 +82,7 @@ impl ObjectKind {
     /// Whether `name` is a supported kind or its List kind.
     #[must_use]
     pub(crate) fn is_meant_by(name: &str) -> bool {
-        Self::from_name(name.strip_suffix("List").unwrap_or(name)).is_some()
+        Self::from_name(name.trim_suffix("List")).is_some()
     }
 }
 

@@ -244,7 +244,7 @@ impl<'s> FastParser<'s> {
                 }
                 blank_lines = 0;
                 let written = self.slice(line + indentation, stop);
-                text.push_str(written.strip_suffix('\r').unwrap_or(written));
+                text.push_str(written.trim_suffix('\r'));
                 end = self.trimmed(content, stop).1;
             }
             self.offset = stop + 1;

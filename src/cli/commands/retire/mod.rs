@@ -350,7 +350,7 @@ fn guard_removal(
             edits.warn(format!(
                 "{} may still be in use: it appears in {}, which is hidden or was not rendered",
                 plan.entry.name,
-                file.strip_prefix(cwd).unwrap_or(&file).display()
+                file.trim_prefix(cwd).display()
             ));
             edits.add_detail("help: use --no-ignore or --render, or add the file to `exclude`");
         }

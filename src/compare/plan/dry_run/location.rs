@@ -13,7 +13,7 @@ pub(super) fn find_field_path(message: &str) -> Option<&str> {
     let mut words = words.map(|word| word.trim_matches(['"', '\'', '\\', '.']));
     words.find_map(|word| {
         let word = word.trim_start_matches('[');
-        let word = word.strip_prefix("object.").unwrap_or(word);
+        let word = word.trim_prefix("object.");
         (word.starts_with("spec.") || word.starts_with("metadata.")).then_some(word)
     })
 }

@@ -83,7 +83,7 @@ impl OpenQuestion {
     /// Whether all affected objects are in the same file.
     #[must_use]
     pub(crate) fn is_in_one_file(&self) -> bool {
-        self.places.windows(2).all(|pair| pair[0].file == pair[1].file)
+        self.places.array_windows().all(|[first, second]| first.file == second.file)
     }
 }
 

@@ -65,7 +65,7 @@ fn find_gcp_name(value: &str) -> Option<&str> {
         return Some(value);
     }
     let (_, name) = value.split_once(GCP_IMAGES)?;
-    Some(name.strip_prefix("family/").unwrap_or(name))
+    Some(name.trim_prefix("family/"))
 }
 
 fn is_gcp_name(name: &str) -> bool {

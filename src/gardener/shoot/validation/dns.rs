@@ -64,7 +64,7 @@ fn has_generated_domain(shoot: &ShootSections<'_>) -> bool {
         return false;
     }
     let [name, namespace] = ["name", "namespace"].map(|key| shoot.metadata.get(key).text());
-    let project = namespace.strip_prefix("garden-").unwrap_or(namespace);
+    let project = namespace.trim_prefix("garden-");
     shoot.spec.get("dns.domain").text().starts_with(&format!("{name}.{project}."))
 }
 

@@ -160,9 +160,7 @@ fn is_pod_security_configuration(config: ShootField<'_>) -> bool {
         config.get("apiVersion").text().strip_prefix("pod-security.admission.config.k8s.io/");
     let defaults = config.get("defaults");
     let exemptions = config.get("exemptions");
-    let is_mode = |key: &str| {
-        matches!(key.strip_suffix("-version").unwrap_or(key), "enforce" | "audit" | "warn")
-    };
+    let is_mode = |key: &str| matches!(key.trim_suffix("-version"), "enforce" | "audit" | "warn");
     config.get("kind").text() == "PodSecurityConfiguration"
         && matches!(version, Some("v1" | "v1beta1" | "v1alpha1"))
         && is_map(defaults)

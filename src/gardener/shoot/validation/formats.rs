@@ -157,7 +157,7 @@ fn is_image_pattern(text: &str) -> bool {
 fn is_registry_host(text: &str) -> bool {
     let host =
         text.rsplit_once(':').filter(|(_, port)| is_digits(port)).map_or(text, |(host, _)| host);
-    match host.strip_prefix('[').and_then(|host| host.strip_suffix(']')) {
+    match host.strip_circumfix('[', ']') {
         Some(address) => is_alphanumeric_or(address, ":"),
         None => host
             .split('.')

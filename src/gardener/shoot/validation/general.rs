@@ -314,9 +314,7 @@ fn validate_dns_suffixes(suffixes: ShootField<'_>) {
     let mut seen = SeenValues::default();
     for field in suffixes.items() {
         let suffix = field.text().strip_prefix('.').unwrap_or(field.text());
-        if !suffix.contains('.')
-            || !DNS_SUBDOMAIN.accepts(suffix.strip_suffix('.').unwrap_or(suffix))
-        {
+        if !suffix.contains('.') || !DNS_SUBDOMAIN.accepts(suffix.trim_suffix('.')) {
             field.invalid(Malformed, "must be a DNS name with a dot, such as `example.com`");
         }
         seen.require_unique(suffix, field);

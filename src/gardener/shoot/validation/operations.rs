@@ -345,7 +345,7 @@ fn validate_rollout(
     }
     let is_manual = operation.action == Some(Rollout);
     let prefix = if is_manual { "rollout-workers=" } else { "rotate-rollout-workers=" };
-    let list = operation.text.strip_prefix(prefix).unwrap_or(operation.text);
+    let list = operation.text.trim_prefix(prefix);
     let names: Vec<&str> = if is_manual && list == "*" {
         pools.keys().copied().collect()
     } else {

@@ -32,7 +32,7 @@ pub(crate) enum ValueType {
 impl ValueType {
     /// Returns the type that SOPS has recorded, if `text` is one encrypted value.
     fn read(text: &str) -> Option<Self> {
-        let (_, name) = text.strip_prefix(PREFIX)?.strip_suffix(']')?.rsplit_once("type:")?;
+        let (_, name) = text.strip_circumfix(PREFIX, ']')?.rsplit_once("type:")?;
         Some(match name {
             "bool" => Self::Boolean,
             "int" | "float" => Self::Number,

@@ -242,7 +242,7 @@ pub(crate) fn is_documentation(path: &str) -> bool {
     const EXTENSIONS: [&str; 9] =
         ["adoc", "asciidoc", "jpg", "markdown", "md", "mdx", "png", "rst", "svg"];
     let name = split_path(path).1.to_lowercase();
-    let name = name.strip_suffix(".txt").unwrap_or(&name);
+    let name = name.trim_suffix(".txt");
     match name.rsplit_once('.') {
         Some((_, extension)) => EXTENSIONS.contains(&extension),
         None => ["changelog", "license", "notes", "readme"].contains(&name),

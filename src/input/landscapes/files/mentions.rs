@@ -200,9 +200,8 @@ fn is_header_of_other_kind(version_line: &str, kind_line: &str) -> bool {
 /// Returns the text before and after each occurrence of `domain`, except in a label such as
 /// `DOMAIN/role`.
 fn list_groups<'t>(text: &'t str, domain: &'t str) -> impl Iterator<Item = (&'t str, &'t str)> {
-    let is_name = |rest: &str| {
-        rest.strip_prefix('v').unwrap_or(rest).starts_with(|next: char| next.is_ascii_alphabetic())
-    };
+    let is_name =
+        |rest: &str| rest.trim_prefix('v').starts_with(|next: char| next.is_ascii_alphabetic());
     let parts = text.match_indices(domain).map(|(start, _)| text.split_at(start));
     parts
         .map(|(before, rest)| (before, &rest[domain.len()..]))

@@ -35,7 +35,7 @@ pub(crate) type AssignedExports<'e> = BTreeMap<&'e str, Vec<&'e FoundExport<'e>>
 pub(crate) fn find_exports(tree: &FileTree) -> Vec<FoundExport<'_>> {
     let mut paths = tree.files_in("");
     paths.retain(|path| {
-        is_manifest_name(path.strip_suffix(".gz").unwrap_or(path))
+        is_manifest_name(path.trim_suffix(".gz"))
             && is_export_file(&tree.root.join(path), 0, &tree.root)
     });
     let read = |path| FoundExport {

@@ -21,7 +21,7 @@ impl ChartRole {
     /// `path` is where the renderer gets the file. An archive counts as a directory without its
     /// extension. The directories above `chart` have no meaning, whatever their names.
     pub(super) fn classify(chart: &str, path: &str) -> Self {
-        let chart = chart.strip_suffix(ARCHIVE_EXTENSION).unwrap_or(chart);
+        let chart = chart.trim_suffix(ARCHIVE_EXTENSION);
         if !is_within(path, chart) || split_path(path).1 == "values.yaml" {
             return Self::Data;
         }

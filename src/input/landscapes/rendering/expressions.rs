@@ -72,7 +72,7 @@ fn find_unnested(text: &str, delimiter: u8) -> Option<usize> {
 }
 
 fn evaluate(expression: &str, environment: &mut dyn Environment, depth: usize) -> Option<String> {
-    let subject = expression.strip_prefix('#').unwrap_or(expression);
+    let subject = expression.trim_prefix('#');
     let operation = subject.trim_start_matches(is_name_character);
     let name = &subject[..subject.len() - operation.len()];
     if name.is_empty() || operation.starts_with(|first| !":=^,/#%".contains(first)) {

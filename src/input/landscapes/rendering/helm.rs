@@ -246,7 +246,7 @@ fn newest_archive<'f>(
     range: &str,
 ) -> Option<&'f str> {
     let archives = files.filter_map(|file| {
-        let version = file.strip_prefix(name)?.strip_prefix('-')?.strip_suffix(".tgz")?;
+        let version = file.strip_prefix(name)?.strip_circumfix('-', ".tgz")?;
         is_in_range(version, range).then_some((Version::parse(version)?, file))
     });
     archives.max_by(|a, b| a.0.cmp_precedence(&b.0)).map(|(_, file)| file)

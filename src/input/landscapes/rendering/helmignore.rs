@@ -38,7 +38,7 @@ impl IgnoreRule {
         if line.contains("**") {
             return None;
         }
-        let glob = line.strip_prefix('!').unwrap_or(line).trim_end_matches('/');
+        let glob = line.trim_prefix('!').trim_end_matches('/');
         Some(Self {
             pattern: Pattern::new(&glob.trim_start_matches('/').replace("[^", "[!")).ok()?,
             is_negated: line.starts_with('!'),

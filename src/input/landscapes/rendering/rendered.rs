@@ -18,7 +18,7 @@ pub(crate) fn split_documents(output: &str) -> impl Iterator<Item = String> {
         .unwrap_or(output)
         .split("\n---\n")
         .filter(|text| !text.trim().is_empty())
-        .map(|text| format!("{}\n", text.strip_suffix('\n').unwrap_or(text)))
+        .map(|text| format!("{}\n", text.trim_suffix('\n')))
 }
 
 /// Records which generated texts are revisions of each other.

@@ -174,7 +174,7 @@ impl SecretWords {
 
     /// Whether the values have a word only in sentences, such as descriptions.
     fn is_ordinary(&self, word: &str) -> bool {
-        let word = word.strip_suffix(PUNCTUATION).unwrap_or(word);
+        let word = word.trim_suffix(PUNCTUATION);
         self.values.contains(word)
             && !self.distinctive.contains(word)
             && !self.recognized.contains(word)

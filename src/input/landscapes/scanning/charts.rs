@@ -117,7 +117,7 @@ impl Chart {
 
 /// Helm does not render definitions and tests, so the output cannot account for what they name.
 fn read_mentions(file: &ChartFile, directory: &str) -> Mentions {
-    let relative = file.path.strip_prefix(directory).unwrap_or(&file.path);
+    let relative = file.path.trim_prefix(directory);
     if relative.split('/').any(|part| matches!(part, "crds" | "tests" | CHART_FILE)) {
         Mentions::read_groups(&file.text)
     } else {

@@ -267,9 +267,7 @@ impl<'t> Lines<'t> {
     /// document has one for maps and one for lists.
     pub(super) fn count_styles(&self) -> usize {
         let mut styles = HashSet::new();
-        for pair in self.0.windows(2) {
-            let key = &pair[0];
-            let value = &pair[1];
+        for [key, value] in self.0.array_windows() {
             if key.content.ends_with(':') {
                 styles.insert((value.has_dash(), value.indent.checked_sub(key.column())));
             }

@@ -61,7 +61,7 @@ fn validate_rule(rule: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {
         let path = url.text();
         if !path.starts_with('/') {
             url.reject("must start with `/`", out);
-        } else if path.strip_suffix('*').unwrap_or(path).contains('*') {
+        } else if path.trim_suffix('*').contains('*') {
             url.reject("can have `*` only at its end", out);
         }
     }

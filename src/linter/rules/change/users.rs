@@ -38,7 +38,7 @@ pub(super) fn group_by_entry<'g, 'a>(
 
 /// Whether the references come from more than one object.
 pub(super) fn has_several_objects(users: &[&UsageConflict<'_>]) -> bool {
-    users.windows(2).any(|pair| !pair[0].user.is_same_object(pair[1].user))
+    users.array_windows().any(|[first, second]| !first.user.is_same_object(second.user))
 }
 
 /// `Shoot garden-x/a (pools blue, green) and NamespacedCloudProfile garden-x/b`

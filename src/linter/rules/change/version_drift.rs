@@ -97,7 +97,7 @@ pub(crate) fn has_outdated_default(field: &VersionField<'_>, stored: &VersionFie
 
 /// Returns the default in `${NAME:=default}` or `${NAME:-default}`.
 fn find_default(placeholder: &str) -> Option<&str> {
-    let inner = placeholder.strip_prefix("${")?.strip_suffix('}')?;
+    let inner = placeholder.strip_circumfix("${", '}')?;
     inner.split_once(':')?.1.strip_prefix(['=', '-'])
 }
 

@@ -59,7 +59,7 @@ fn suggest_correction(version: &str) -> String {
     let (core, suffix) = version
         .split_once(['-', '+'])
         .map_or((version, None), |(core, suffix)| (core, Some(suffix)));
-    let numbers: Vec<&str> = core.strip_prefix('v').unwrap_or(core).split('.').collect();
+    let numbers: Vec<&str> = core.trim_prefix('v').split('.').collect();
     let numeric = |part: &&str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     if version.len() > MAX_VERSION_BYTES {
         format!("shorten it to {MAX_VERSION_BYTES} bytes (currently {})", version.len())

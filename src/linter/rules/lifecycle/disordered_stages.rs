@@ -17,8 +17,7 @@ rule! {
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
-        for (index, pair) in version.stages().windows(2).enumerate() {
-            let [before, stage] = pair else { continue };
+        for (index, [before, stage]) in version.stages().array_windows().enumerate() {
             let word = stage.classification;
             if classification_rank(*word) >= classification_rank(*before.classification) {
                 continue;

@@ -232,7 +232,7 @@ fn index_spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
     let mut spellings = BTreeMap::new();
     for version in image.versions.iter() {
         let written = *version.version;
-        let written = written.strip_prefix('v').unwrap_or(written);
+        let written = written.trim_prefix('v');
         if let Some(parsed) = ParsedVersion::parse(written) {
             spellings.entry(parsed).or_insert(version);
         }

@@ -47,7 +47,7 @@ fn find_other_spelling<'a>(
     view: &ProviderConfigView<'a>,
     key: ImageVersionName<'_>,
 ) -> Option<&'a str> {
-    let parsed = Version::parse(key.version.strip_prefix('v').unwrap_or(key.version))?;
+    let parsed = Version::parse(key.version.trim_prefix('v'))?;
     let versions =
         &view.core.machine_images.iter().find(|image| *image.name == key.image)?.versions;
     let mut versions = versions.iter().map(|version| *version.version());

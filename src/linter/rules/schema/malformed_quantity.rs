@@ -59,7 +59,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     format!("write `{number}{binary}` (binary), or `{number}{unit}` (decimal)")
                 });
                 // `GiB` and ` Gi` can only mean `Gi`, whereas `GB` is used for both `Gi` and `G`.
-                let is_certain = written.strip_suffix('B').unwrap_or(written) == binary;
+                let is_certain = written.trim_suffix('B') == binary;
                 if text.get(span.range()) != Some(suffix) {
                     report
                 } else if is_certain {

@@ -27,8 +27,7 @@ pub(in crate::linter::rules) fn format_machine_types(
 pub(in crate::linter::rules) fn format_versions(
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> String {
-    let same_image =
-        versions.windows(2).all(|pair| matches!(pair, [a, b] if a.image_index == b.image_index));
+    let same_image = versions.array_windows().all(|[a, b]| a.image_index == b.image_index);
     match versions {
         [first, ..] if same_image => {
             let names = messages::quoted_short_list(

@@ -295,7 +295,8 @@ fn list_row_labels(table: &ProfileTable<'_>) -> Option<(&'static str, Vec<String
         };
         return Some((heading, table.rows.iter().map(label).collect()));
     }
-    let differ = table.rows.windows(2).any(|pair| pair[0].architecture != pair[1].architecture);
+    let differ =
+        table.rows.array_windows().any(|[first, second]| first.architecture != second.architecture);
     let label =
         |row: &TableRow<'_>| escape_name(row.architecture.unwrap_or("unknown")).into_owned();
     let has_hardware = table.rows.iter().all(|row| row.hardware.is_some());

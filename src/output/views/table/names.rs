@@ -26,7 +26,7 @@ fn shorten_zones<'t>(column: &TableColumn<'t>) -> Option<Vec<&'t str>> {
     }
     let shorten = |zone: &&'t str| {
         let suffix = zone.strip_prefix(column.group)?;
-        Some(suffix.strip_prefix('-').unwrap_or(suffix)).filter(|suffix| !suffix.is_empty())
+        Some(suffix.trim_prefix('-')).filter(|suffix| !suffix.is_empty())
     };
     column.names.iter().map(shorten).collect()
 }

@@ -86,9 +86,7 @@ pub(super) fn find_definitions<'l>(
 }
 
 fn find_defined_name(line: &str) -> Option<&str> {
-    let line = DECLARATIONS
-        .iter()
-        .fold(line.trim_start(), |line, prefix| line.strip_prefix(prefix).unwrap_or(line));
+    let line = DECLARATIONS.iter().fold(line.trim_start(), |line, prefix| line.trim_prefix(prefix));
     let line = line.trim_start_matches(['"', '\'']);
     let name = first_word(line);
     let rest = line[name.len()..].trim_start_matches(['"', '\'', ' ', '?', '+']);

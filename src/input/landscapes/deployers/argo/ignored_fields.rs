@@ -75,12 +75,12 @@ pub(super) fn convert_jq_path(expression: &str) -> Option<String> {
     let mut rest = expression.trim();
     let mut pointer = String::new();
     while !rest.is_empty() {
-        let bracketed = rest.strip_prefix('.').unwrap_or(rest).strip_prefix('[');
+        let bracketed = rest.trim_prefix('.').strip_prefix('[');
         let (segment, after) = if let Some(inside) = bracketed {
             match inside.split_once(']')? {
                 ("", after) => ("*", after),
                 (index, after) if index.parse::<usize>().is_ok() => (index, after),
-                (key, after) => (key.strip_prefix('"')?.strip_suffix('"')?, after),
+                (key, after) => (key.strip_circumfix('"', '"')?, after),
             }
         } else if let Some(quoted) = rest.strip_prefix(".\"") {
             quoted.split_once('"')?

@@ -92,7 +92,7 @@ pub(super) fn selects(selector: &Value, object: &Value) -> Option<bool> {
 /// Supports the regular expressions that consist of alternatives, `.` and `.*`.
 fn matches_pattern(pattern: &str, text: &str) -> Option<bool> {
     let inner = pattern.trim_start_matches('^').trim_end_matches('$');
-    let group = inner.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+    let group = inner.strip_circumfix('(', ')');
     let mut is_match = pattern.is_empty();
     for alternative in group.unwrap_or(inner).split('|') {
         let is_supported = |c: char| c.is_alphanumeric() || "-_.".contains(c);

@@ -39,7 +39,7 @@ impl Assignment {
                     let (items, rest) = split_unescaped(list, '}')?;
                     let items: Vec<Value> =
                         list_unescaped(items, ',').into_iter().map(read).collect();
-                    (items.into(), rest.strip_prefix(',').unwrap_or(rest))
+                    (items.into(), rest.trim_prefix(','))
                 }
                 None => {
                     let (item, rest) = split_unescaped(text, ',').unwrap_or((text, ""));

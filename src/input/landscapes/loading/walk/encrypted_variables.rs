@@ -13,7 +13,7 @@ pub(super) fn mark_encrypted_variables(
 ) {
     match values {
         Value::String(text) => {
-            let name = text.strip_prefix("${").and_then(|rest| rest.strip_suffix('}'));
+            let name = text.strip_circumfix("${", '}');
             let name = name.and_then(|expression| expression.split([':', '=']).next());
             if let Some(secret) = name.and_then(|name| variables.secrets.get(name))
                 && let written = secret.written.to_string()

@@ -122,7 +122,7 @@ fn is_name_server(text: &str) -> bool {
         Some(rest) => rest.strip_suffix(']').is_some_and(is_address),
         None if is_address(host) => !host.contains(':'),
         None => {
-            DNS_SUBDOMAIN.accepts(host.strip_suffix('.').unwrap_or(host))
+            DNS_SUBDOMAIN.accepts(host.trim_suffix('.'))
                 && host.contains(|c: char| !c.is_ascii_digit() && c != '.')
         }
     };
