@@ -2,8 +2,6 @@
 
 use serde_json::Value;
 
-use crate::base::yaml;
-
 /// Writes a value as YAML on one line.
 pub(crate) fn format_flow(value: &Value) -> String {
     match value {
@@ -21,12 +19,12 @@ pub(crate) fn format_flow(value: &Value) -> String {
     }
 }
 
-/// Quotes a string unless YAML reads it as the same string without quotes.
+/// Quotes a string unless every YAML parser reads it as the same string without quotes.
 fn format_string(text: &str) -> String {
     let is_simple = |character: char| character.is_alphanumeric() || " ./_-*".contains(character);
     let is_plain = text.starts_with(char::is_alphanumeric)
         && text.chars().all(is_simple)
-        && yaml::reads_as_string(text);
+        && serde_yaml::to_string(&text).is_ok_and(|written| written.trim_end() == text);
     if is_plain { text.to_owned() } else { Value::from(text).to_string() }
 }
 
@@ -38,8 +36,8 @@ mod tests {
 
     #[test]
     fn only_ambiguous_strings_are_quoted() {
-        let value = json!({"a b": ["true", true, "1.30", "1.30.1", "x, y", "z ", ""], "c\n": null});
+        let value = json!({"a b": ["true", true, "1.30", "v1.30", "x, y", "z ", ""], "c\n": null});
         let text = format_flow(&value);
-        assert_eq!(text, r#"{a b: ["true", true, "1.30", 1.30.1, "x, y", "z ", ""], "c\n": null}"#);
+        assert_eq!(text, r#"{a b: ["true", true, "1.30", v1.30, "x, y", "z ", ""], "c\n": null}"#);
     }
 }
