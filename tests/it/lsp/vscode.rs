@@ -67,11 +67,11 @@ fn the_package_contains_exactly_the_required_files() {
         [
             "[Content_Types].xml",
             "extension.vsixmanifest",
-            "extension/CHANGELOG.md",
             "extension/LICENSE.txt",
-            "extension/README.md",
+            "extension/changelog.md",
             "extension/dist/extension.js",
             "extension/package.json",
+            "extension/readme.md",
         ]
     );
     let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
@@ -98,7 +98,7 @@ fn the_package_contains_exactly_the_required_files() {
     let names = |value: &serde_json::Value| -> Vec<String> {
         value.as_object().unwrap().keys().cloned().collect()
     };
-    let readme = read("extension/README.md");
+    let readme = read("extension/readme.md");
     for name in names(&findings["contributes"]["configuration"]["properties"]) {
         assert!(readme.contains(&format!("| `{name}` |")), "{name}");
     }

@@ -193,7 +193,7 @@ fn the_url_stores_zoom_and_upgrade_paths() {
             tab.set_fragment("#content");
             assert_eq!(tab.eval(state), after);
             tab.click(".cal-zoom [data-days='366']");
-            let kept = kept.replace("92", "366");
+            let kept = "#calendar-moves=1&calendar-days=366&section=content";
             assert_eq!(tab.text("location.hash"), kept);
             tab.set_fragment("");
             assert_eq!(tab.eval(state), before);

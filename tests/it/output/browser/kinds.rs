@@ -65,7 +65,9 @@ fn pages_are_printable_and_readable_without_scripts() {
             assert!(without.as_array().unwrap().len() > 10, "{line}");
             tab.scripts(true);
             tab.open_file(&path);
-            assert_eq!(tab.eval(texts), without, "{line}");
+            // Only a script can open a cell, so it also adds the hint about that.
+            let without_hint = texts.replace(" p,", " p:not(.hint),");
+            assert_eq!(tab.eval(&without_hint), without, "{line}");
             tab.media("print", &[("prefers-color-scheme", "dark")]);
             assert_eq!(tab.eval(texts), without, "{line}: printed");
             let ground = "getComputedStyle(document.body).backgroundColor";
