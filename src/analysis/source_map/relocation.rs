@@ -2,7 +2,7 @@
 
 use super::empty_data::explain_empty_data;
 use super::origins::start_of;
-use super::trials::{Effort, FindingOrigin};
+use super::trials::{Effort, FindingOrigin, is_about_key};
 use super::{Reach, SourceMap};
 use crate::base::finding::{Finding, Fix, Label};
 use crate::base::secrets::LocatedValue;
@@ -176,9 +176,4 @@ impl SourceMap<'_> {
         self.sources.change_of(place.file).is_some()
             && (lines.touches(place.span) || lines.follows_deletion(place.span))
     }
-}
-
-/// Whether the mistake is the name of a field, and not what the field holds.
-fn is_about_key(finding: &Finding) -> bool {
-    finding.value.as_deref() == Some(finding.field.last_name())
 }

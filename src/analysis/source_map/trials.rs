@@ -1,5 +1,8 @@
 //! Tests guesses about an origin: it marks them, renders again, and looks where the markers arrive.
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
+
 use super::SourceMap;
 use super::origins::OriginSearch;
 use super::probed::find_surroundings;
@@ -51,27 +54,77 @@ enum Trial {
 }
 
 impl<'s> SourceMap<'s> {
-    /// Returns the first guess that a render confirms, or else the best one that it does not refute.
+    /// Tests in one render all the places at which templates spell out what the `findings` mark.
+    /// A marker in a template changes no value, so these guesses do not disturb each other.
+    pub(crate) fn try_literals(&self, findings: &[Finding]) {
+        let mut guesses: BTreeMap<usize, BTreeSet<Place>> = BTreeMap::new();
+        for finding in
+            findings.iter().filter(|finding| Effort::for_finding(finding) == Effort::Trials)
+        {
+            let place = finding.place;
+            let name = self.name_key(finding);
+            let Some((position, _)) = self.sources.list_renderings(place.file).next() else {
+                continue;
+            };
+            if is_about_key(finding) || self.find_probed_origin(place, name).is_none() {
+                let start = self.find_marked_scalar(place, name);
+                guesses.entry(position).or_default().extend(self.list_literals(start));
+            }
+        }
+        for (position, guesses) in guesses {
+            if guesses.len() > 1 {
+                self.run_trial(position, &Vec::from_iter(guesses));
+            }
+        }
+    }
+
+    fn list_literals(&self, place: Place) -> Vec<Place> {
+        let outer = self.find_outer(place).file;
+        let list =
+            self.search(place, outer, |search, path| Some(search.list_literals(path.last()?)));
+        list.unwrap_or_default()
+    }
+
     /// A key stands for its value, unless it is the `name` that the finding is about.
+    fn find_marked_scalar(&self, place: Place, name: &str) -> Place {
+        let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
+        let is_named = self.sources.get(place.file).slice(place.span) == name;
+        value.filter(|_| !is_named).map_or(place, |span| Place { span, ..place })
+    }
+
+    /// Returns `None` if the rendering at `position` has no trials left.
+    fn run_trial(&self, position: usize, guesses: &[Place]) -> Option<&'s MarkedOutput> {
+        let rendering = &self.sources.renderings[position];
+        let trials = self.sources.probes.as_deref()?.marked[position].trials.iter();
+        trials
+            .map(|trial| {
+                trial.get_or_init(|| render_marked_guesses(rendering, self.sources, guesses))
+            })
+            .find(|trial| trial.guesses == guesses)
+    }
+
+    /// Returns the first guess that a render confirms, or else the best one that it does not refute.
     pub(super) fn find_tested_origin(
         &self,
         place: Place,
         name: &str,
         effort: Effort,
     ) -> Option<FindingOrigin> {
-        let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
-        let is_named = self.sources.get(place.file).slice(place.span) == name;
-        let start = value.filter(|_| !is_named).map_or(place, |span| Place { span, ..place });
+        let start = self.find_marked_scalar(place, name);
         let likely = self.trace(place);
         let mut refuted = Vec::new();
         let confirmed = self.search(start, self.find_outer(place).file, |search, path| {
             for value in path.iter().rev().take(MAX_LEVELS) {
                 let groups = self.list_guesses(place, search, value);
-                for guesses in groups.iter().filter(|guesses| !guesses.is_empty()) {
-                    match self.try_guesses(Place { span: value.span, ..place }, guesses, effort) {
-                        Trial::Confirmed(origin) => return Some(origin),
-                        Trial::Refuted(tested) => refuted.extend(tested),
-                        Trial::Undetermined => {}
+                // The renders so far may have the answer for a later group.
+                for effort in [Effort::Strings, effort] {
+                    for guesses in groups.iter().filter(|guesses| !guesses.is_empty()) {
+                        match self.try_guesses(Place { span: value.span, ..place }, guesses, effort)
+                        {
+                            Trial::Confirmed(origin) => return Some(origin),
+                            Trial::Refuted(tested) => refuted.extend(tested),
+                            Trial::Undetermined => {}
+                        }
                     }
                 }
                 // An untested source of the value says more than the template that prints its key.
@@ -98,10 +151,7 @@ impl<'s> SourceMap<'s> {
             Some(tree.span(*find_surroundings(tree, place.span.start)?.0.last()?))
         })?;
         let key = Place { span, ..place };
-        let outer = self.find_outer(place).file;
-        let guesses =
-            self.search(key, outer, |search, path| Some(search.list_literals(path.last()?)))?;
-        match self.try_guesses(key, &guesses, effort) {
+        match self.try_guesses(key, &self.list_literals(key), effort) {
             Trial::Confirmed(origin) => Some(origin),
             Trial::Refuted(_) | Trial::Undetermined => None,
         }
@@ -147,17 +197,17 @@ impl<'s> SourceMap<'s> {
             })
         };
         let mut result = Trial::Undetermined;
-        for (position, rendering) in self.sources.list_renderings(place.file) {
+        for (position, _) in self.sources.list_renderings(place.file) {
             let renders = &probes.marked[position];
-            let render = |guesses: &[Place]| {
-                let mut trials = renders.trials.iter().map(|trial| {
-                    trial.get_or_init(|| render_marked_guesses(rendering, self.sources, guesses))
-                });
-                trials.find(|trial| trial.guesses == guesses).and_then(read)
-            };
-            let mut trial = renders.strings.get().and_then(read);
+            let render = |guesses: &[Place]| self.run_trial(position, guesses).and_then(read);
+            let earlier = renders.trials.iter().filter_map(OnceLock::get);
+            let mut trial = earlier
+                .filter(|trial| guesses.iter().all(|guess| trial.guesses.contains(guess)))
+                .find_map(read);
+            let is_tried = trial.is_some();
+            trial = trial.or_else(|| renders.strings.get().and_then(read));
             let is_open = match &trial {
-                Some(Trial::Refuted(tested)) => tested.len() < guesses.len(),
+                Some(Trial::Refuted(tested)) => !is_tried && tested.len() < guesses.len(),
                 other => other.is_none(),
             };
             if is_open && effort == Effort::Trials {
@@ -170,4 +220,9 @@ impl<'s> SourceMap<'s> {
         }
         result
     }
+}
+
+/// Whether the mistake is the name of a field, and not what the field holds.
+pub(super) fn is_about_key(finding: &Finding) -> bool {
+    finding.value.as_deref() == Some(finding.field.last_name())
 }

@@ -84,3 +84,35 @@ fn no_excerpt_of_values_shows_what_feeds_a_secret() {
         assert!(!output.contains(PLANTED), "{new}: {output}");
     }
 }
+
+#[test]
+#[ignore = "needs helm"]
+fn findings_in_templates_share_one_render() {
+    let create = |count: usize| {
+        let dir = Dir::new();
+        dir.write(".cpcap.yaml", "landscapes: [{name: live, sources: [{helm: {chart: chart}}]}]\n");
+        dir.write("chart/Chart.yaml", "apiVersion: v2\nname: shoots\nversion: 1.0.0\n");
+        dir.write("chart/values.yaml", "region: eu\n");
+        for index in 0..count {
+            dir.write(
+                &format!("chart/templates/s{index}.yaml"),
+                format!(
+                    "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\n\
+                     metadata: {{name: s{index}, namespace: garden-a}}\nspec:\n  \
+                     region: {{{{ .Values.region }}}}\n  cloudProfileName: missing{index}\n  \
+                     vendorField{index}: 1\n"
+                ),
+            );
+        }
+        git(dir.path(), &["init", "-q"]);
+        dir
+    };
+    let several = create(4);
+    let report = several.run(&["lint", "-f", "compact"]).stdout;
+    for index in 0..4 {
+        let line = format!("chart/templates/s{index}.yaml:7:3: error[schema/unknown-field]");
+        assert!(report.contains(&line), "{report}");
+    }
+    assert!(!report.contains("best guess"), "{report}");
+    assert_eq!(count_renders(&several, "lint"), count_renders(&create(1), "lint"));
+}
