@@ -19,7 +19,7 @@ pub(crate) fn format_flow(value: &Value) -> String {
     }
 }
 
-/// Quotes a string unless every YAML parser reads it as the same string without quotes.
+/// Quotes a string if the YAML output does, or if it has characters that could end a flow entry.
 fn format_string(text: &str) -> String {
     let is_simple = |character: char| character.is_alphanumeric() || " ./_-*".contains(character);
     let is_plain = text.starts_with(char::is_alphanumeric)
@@ -36,8 +36,11 @@ mod tests {
 
     #[test]
     fn only_ambiguous_strings_are_quoted() {
-        let value = json!({"a b": ["true", true, "1.30", "v1.30", "x, y", "z ", ""], "c\n": null});
+        let value = json!({"a b": ["true", true, "1.30", "1.30.1", "v1.30", "x, y", "z ", ""], "c\n": null});
         let text = format_flow(&value);
-        assert_eq!(text, r#"{a b: ["true", true, "1.30", v1.30, "x, y", "z ", ""], "c\n": null}"#);
+        assert_eq!(
+            text,
+            r#"{a b: ["true", true, "1.30", "1.30.1", v1.30, "x, y", "z ", ""], "c\n": null}"#
+        );
     }
 }

@@ -37,16 +37,29 @@ impl Hardware<'_> {
         self.architecture().or_else(|| self.name.default_architecture())
     }
 
-    /// Returns those of the `defined` values of a capability that the type has, unless any is unknown.
+    /// Returns those of the `defined` values of a capability that the type has. A value that neither
+    /// the catalog nor the name decides is taken from `similar`, or else makes the result `None`.
     pub(crate) fn determine_values<'d>(
         &self,
         capability: &str,
         defined: &[&'d str],
+        similar: Option<&[&str]>,
     ) -> Option<Vec<&'d str>> {
-        let mapping = self.mappings.iter().find(|mapping| mapping.capability == capability)?;
-        if !defined.iter().all(|value| mapping.values.iter().any(|(known, _)| known == value)) {
-            return None;
+        let known = self.list_known_values(capability).unwrap_or_default();
+        let mut values = Vec::new();
+        for value in defined {
+            let is_supported = match known.iter().find(|(name, _)| name == value) {
+                Some((_, is_supported)) => *is_supported,
+                None => similar?.contains(value),
+            };
+            values.extend(is_supported.then_some(*value));
         }
+        Some(values)
+    }
+
+    /// Lists the values that the catalog or the name decides, each with whether the type has it.
+    fn list_known_values(&self, capability: &str) -> Option<Vec<(&str, bool)>> {
+        let mapping = self.mappings.iter().find(|mapping| mapping.capability == capability)?;
         let supported = match self.capability(capability) {
             Some(values) => values.supported,
             // Each cloud's naming scheme marks its bare metal types.
@@ -56,7 +69,8 @@ impl Hardware<'_> {
             }
             None => return None,
         };
-        Some(defined.iter().copied().filter(|value| supported.contains(value)).collect())
+        let names = mapping.values.iter().map(|(name, _)| name.as_str());
+        Some(names.map(|name| (name, supported.contains(&name))).collect())
     }
 
     /// Whether the catalog gives the type Azure's accelerated networking.

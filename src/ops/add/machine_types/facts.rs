@@ -171,9 +171,11 @@ impl Describer<'_, '_> {
                 Some(own) if capability == ARCHITECTURE => {
                     Some(Vec::from_iter(defined.contains(&own).then_some(own)))
                 }
-                _ => hardware
-                    .determine_values(capability, &defined)
-                    .or_else(|| self.copy_values(hardware, capability, &defined)),
+                _ => hardware.determine_values(
+                    capability,
+                    &defined,
+                    self.copy_values(capability).as_deref(),
+                ),
             };
             match values {
                 None => gaps.push(Gap::new(GapCause::UnknownCapability, capability)),
@@ -213,21 +215,9 @@ impl Describer<'_, '_> {
         })
     }
 
-    /// Takes only those of the `defined` values from `like` about which nothing is known.
-    fn copy_values<'v>(
-        &self,
-        hardware: &Hardware<'_>,
-        capability: &str,
-        defined: &[&'v str],
-    ) -> Option<Vec<&'v str>> {
-        let copied = self.vocabulary.defaulted(&self.like?.capabilities, capability)?;
-        let known = hardware.capability(capability);
-        let is_supported = |value: &&str| match &known {
-            Some(known) if known.supported.contains(value) => true,
-            Some(known) if known.lacking.contains(value) => false,
-            _ => copied.iter().any(|copied| copied.value == *value),
-        };
-        Some(defined.iter().copied().filter(is_supported).collect())
+    fn copy_values(&self, capability: &str) -> Option<Vec<&str>> {
+        let values = self.vocabulary.defaulted(&self.like?.capabilities, capability)?;
+        Some(values.iter().map(|value| value.value).collect())
     }
 
     fn copy_fields(&self) -> Option<Map<String, Json>> {
