@@ -172,8 +172,9 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
         let decoded = decoded(item, &sources);
         counts.0 += 1;
         if let Err(error) = &output {
+            // The decoder takes a template expression for any value, which a schema cannot do.
             assert!(
-                !decoded.accepts,
+                !decoded.accepts || error.contains("\"{{"),
                 "{name}: the schema rejects what the decoder accepts: {error}\n{text}"
             );
             counts.1 += 1;

@@ -127,6 +127,10 @@ fn reach(finding: &Finding) -> Vec<String> {
         "design/redundant-all-values" => {
             vec![list, in_provider_part(".machineImages[].versions[].capabilityFlavors")]
         }
+        // The finding marks the name, which tells the architecture.
+        "design/implausible-machine-type" if title == "write `arm64`" => {
+            vec![format!("{parent}.architecture"), format!("{parent}.capabilities.architecture")]
+        }
         "provider/unmapped-image" => vec![in_provider_part(".machineImages[].name")],
         "provider/unmapped-version" => {
             vec![in_provider_part(".machineImages[].versions[].version")]

@@ -680,15 +680,14 @@ fn public_files_are_migrated() {
             continue;
         }
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
+        let message = Vec::from_iter(ran.stderr.split_whitespace()).join(" ");
         match code(&ran) {
             0 => {
                 migrated += 1;
                 assert_eq!(artifacts(&text), artifacts(&ran.stdout), "{}", path.display());
             }
-            _ if ran.stderr.contains("does not support capability flavors") => without_format += 1,
-            _ if ran.stderr.contains("unknown provider")
-                || ran.stderr.contains("no CloudProfile") =>
-            {
+            _ if message.contains("does not support capability flavors") => without_format += 1,
+            _ if message.contains("unknown provider") || message.contains("no CloudProfile") => {
                 unknown += 1;
             }
             _ => panic!("{}: {}", path.display(), ran.stderr),

@@ -130,7 +130,7 @@ fn cells_of_public_files_match_the_json() {
     in_tab(|tab| {
         let mut pages = 0;
         let mut cells = 0;
-        for file in files.iter().step_by(recorded::step(3)) {
+        for file in files.iter().step_by(recorded::step(2)) {
             let ran = run_in(&dir, &["table", "--format", "csv", file], "", &[]);
             if ran.stdout.lines().count() > 1 {
                 pages += 1;
