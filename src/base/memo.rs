@@ -31,6 +31,11 @@ impl<K: Ord, V: Clone> Memo<K, V> {
         Self(Mutex::new(MemoState { entries: BTreeMap::new(), capacity, misses: 0 }))
     }
 
+    /// Stores every result, which suits keys that are known to recur.
+    pub(crate) fn unbounded() -> Self {
+        Self::with_capacity(usize::MAX / 2)
+    }
+
     pub(crate) fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
         let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let mut state = lock();

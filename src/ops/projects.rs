@@ -12,6 +12,7 @@ use crate::analysis::messages::losses::describe_regions;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::grouping::group_by_key;
+use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::time::Time;
 use crate::gardener::flavor_map::comparison::MappedPair;
@@ -20,7 +21,14 @@ use crate::gardener::flavor_map::{Answer, FlavorMap};
 use crate::gardener::matching::{IndexedImageVersion, Matcher, select_bastion};
 
 /// The parents whose own answer is shown, and that have children among the selected profiles.
-pub(crate) struct ShownParents<'a>(Vec<IndexedProfile<'a>>);
+pub(crate) struct ShownParents<'a>(Vec<ShownParent<'a>>);
+
+pub(crate) struct ShownParent<'a> {
+    pub indexed: IndexedProfile<'a>,
+    /// Whether one of its pairs runs in the requested regions. A child asks that for an equivalent
+    /// machine type of its own.
+    runs: Memo<MappedPair, bool>,
+}
 
 /// The requested entries of a child. Indices refer to its matcher.
 pub(crate) struct RequestedEntries<'r> {
@@ -150,32 +158,34 @@ impl<'a> ShownParents<'a> {
         let parents = parents.filter_map(|profile| {
             Some(IndexedProfile::new(snapshot.profile_for(profile.item).ok()?))
         });
-        Self(parents.filter(|parent| has_answer(&parent.matcher)).collect())
+        let shown = parents.filter(|parent| has_answer(&parent.matcher));
+        Self(shown.map(|indexed| ShownParent { indexed, runs: Memo::unbounded() }).collect())
     }
 
     /// Returns `None` for a child that redefines a machine type of its parent, and so needs a full answer.
-    pub(crate) fn find(&self, child: &EffectiveProfile<'_>) -> Option<&IndexedProfile<'a>> {
+    pub(crate) fn find(&self, child: &EffectiveProfile<'_>) -> Option<&ShownParent<'a>> {
         let item = child.parent?;
-        let parent = self.0.iter().find(|parent| parent.profile.item.is_same_object(item))?;
-        let inherited = &parent.profile.profile.machine_types;
+        let parent =
+            self.0.iter().find(|parent| parent.indexed.profile.item.is_same_object(item))?;
+        let inherited = &parent.indexed.profile.profile.machine_types;
         let mut own = child.item.body.profile()?.machine_types.iter();
-        own.all(|machine_type| inherited.iter().all(|other| *other.name != *machine_type.name))
-            .then_some(parent)
+        own.all(|machine_type| inherited.position(*machine_type.name).is_none()).then_some(parent)
     }
 }
 
 /// `map` belongs to `child`, and has the requested regions.
 pub(crate) fn summarize_project(
-    parent: &IndexedProfile<'_>,
+    shown: &ShownParent<'_>,
     child: &EffectiveProfile<'_>,
     map: &FlavorMap<'_, '_>,
     requested: &RequestedEntries<'_>,
 ) -> ProjectSummary {
+    let parent = &shown.indexed;
     let mut differences = Vec::new();
     if !child.inherits_all_pairs() {
         let mut regions = parent.profile.regions();
         regions.retain(|region| map.regions().iter().any(|requested| requested == region));
-        differences = compare_pairs(&parent.build_map(regions), child, map, requested);
+        differences = compare_pairs(shown, &parent.build_map(regions), child, map, requested);
     }
     if requested.includes_kubernetes {
         let inherited = &parent.profile.profile.kubernetes_versions;
@@ -239,6 +249,7 @@ fn name_version<'t>(entry: &IndexedImageVersion<'_, 't>) -> (&'t str, &'t str) {
 }
 
 fn compare_pairs(
+    shown: &ShownParent<'_>,
     parent: &FlavorMap<'_, '_>,
     child: &EffectiveProfile<'_>,
     map: &FlavorMap<'_, '_>,
@@ -249,27 +260,35 @@ fn compare_pairs(
     let versions = map.matcher.versions();
     let (inherited, own): (Vec<usize>, Vec<usize>) =
         requested.machines.iter().partition(|index| machines[**index].machine_type.is_inherited());
-    let mut differences: Vec<_> =
-        own.iter().map(|index| examine_own_type(map, *index, requested)).collect();
+    let parent_versions: HashMap<_, usize> =
+        parent.matcher.versions().iter().map(name_version).zip(0..).collect();
+    let find_in_parent =
+        |index: usize| parent_versions.get(&name_version(&versions[index])).copied();
     let own_versions = child.list_own_versions();
-    let mut edited = requested.versions.to_vec();
-    edited.retain(|index| {
+    let is_edited = |index: &usize| {
         own_versions.as_ref().is_none_or(|names| names.contains(&name_version(&versions[*index])))
-    });
+    };
+    let mut differences = Vec::new();
+    for machine in own {
+        let equivalent =
+            find_inherited_equivalent(map, machine).filter(|_| child.has_decoded_artifacts());
+        let runs = |version: usize| {
+            let ask =
+                || map.answer_if_compatible(&machines[machine], version) == Some(Answer::Runs);
+            match equivalent.zip(find_in_parent(version)) {
+                Some((machine, inherited)) if !is_edited(&version) => {
+                    shown.runs.get_or_compute(MappedPair { machine, version: inherited }, ask)
+                }
+                _ => ask(),
+            }
+        };
+        differences.push(examine_own_type(map, machine, requested, runs));
+    }
+    let mut edited = requested.versions.to_vec();
+    edited.retain(is_edited);
     if edited.is_empty() {
         return differences;
     }
-    let parent_versions: HashMap<_, usize> =
-        parent.matcher.versions().iter().map(name_version).zip(0..).collect();
-    let parent_machines: HashMap<_, usize> = parent
-        .matcher
-        .machines()
-        .iter()
-        .map(|machine| *machine.machine_type.name)
-        .zip(0..)
-        .collect();
-    let find_in_parent =
-        |index: usize| parent_versions.get(&name_version(&versions[index])).copied();
     for &index in &edited {
         let same = find_in_parent(index)
             .map(|position| &parent.matcher.versions()[position].version.expirable);
@@ -298,7 +317,7 @@ fn compare_pairs(
     });
     let mut by_class = Vec::new();
     for class in &classes {
-        let Some(&in_parent) = parent_machines.get(*class.first.machine_type.name) else {
+        let Some(in_parent) = parent.matcher.find_machine(*class.first.machine_type.name) else {
             continue;
         };
         for &version in &edited {
@@ -346,16 +365,32 @@ fn name_default(map: &FlavorMap<'_, '_>, machine: usize, image: &str, now: Time)
     map.matcher.current(index, now).is_active().then(|| name.to_owned())
 }
 
+/// Returns an inherited machine type that has the answers of `machine` in every child of the parent.
+fn find_inherited_equivalent(map: &FlavorMap<'_, '_>, machine: usize) -> Option<usize> {
+    let machines = map.matcher.machines();
+    let entry = &machines[machine];
+    // Otherwise the answers depend on the regions in which this child offers the class.
+    if !map.regions().iter().all(|region| map.is_offered(entry.class, region)) {
+        return None;
+    }
+    machines.iter().position(|other| {
+        other.class == entry.class
+            && other.machine_type.is_inherited()
+            && map.hardware_group(other) == map.hardware_group(entry)
+    })
+}
+
 fn examine_own_type(
     map: &FlavorMap<'_, '_>,
     machine: usize,
     requested: &RequestedEntries<'_>,
+    runs: impl Fn(usize) -> bool,
 ) -> Difference {
     let entry = &map.matcher.machines()[machine];
     let name = (*entry.machine_type.name).to_owned();
     let is_active = |version: &usize| map.matcher.current(*version, requested.now).is_active();
     let mut running = requested.versions.to_vec();
-    running.retain(|version| map.answer_if_compatible(entry, *version) == Some(Answer::Runs));
+    running.retain(|version| runs(*version));
     let has_only_expired =
         !running.iter().any(is_active) && requested.versions.iter().any(is_active);
     if running.is_empty() || has_only_expired {

@@ -12,6 +12,7 @@ use foldhash::{HashMap, HashMapExt as _};
 use hashbrown::HashTable;
 
 use crate::base::model::cursor::Spanned;
+use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
 
 /// An entry of a [`SharedList`].
@@ -144,21 +145,21 @@ impl<T: Named> SharedList<T> {
             || added.any(|(entry, position)| self.position(entry.name()) != Some(position))
     }
 
-    /// Returns the position of the first entry with each name, in alphabetical order.
+    /// Returns the position of the first entry with each name, in natural order.
     pub(crate) fn sort_by_name(&self) -> Vec<usize> {
+        let compare = |a: &usize, b: &usize| compare_naturally(self[*a].name(), self[*b].name());
         let sort_first = |range: Range<usize>| {
             let is_first =
                 |position: &usize| self.position(self[*position].name()) == Some(*position);
             let mut positions: Vec<usize> = range.filter(is_first).collect();
-            positions.stable_sort_by_key(|position| self[*position].name());
+            positions.stable_sort_by(compare);
             positions
         };
         let count = self.shared.entries.len();
         let mut rest = self.shared.sorted.get_or_init(|| sort_first(0..count)).as_slice();
         let mut sorted = Vec::with_capacity(self.len());
         for added in sort_first(count..self.len()) {
-            let split =
-                rest.partition_point(|position| self[*position].name() < self[added].name());
+            let split = rest.partition_point(|position| compare(position, &added).is_lt());
             sorted.extend_from_slice(&rest[..split]);
             sorted.push(added);
             rest = &rest[split..];
@@ -391,7 +392,9 @@ mod tests {
                 }
                 let names =
                     BTreeMap::from_iter(model.iter().map(Named::name).zip(0..model.len()).rev());
-                assert!(list.sort_by_name().iter().eq(names.values()));
+                let mut sorted = Vec::from_iter(names);
+                sorted.stable_sort_by(|a, b| compare_naturally(a.0, b.0));
+                assert!(list.sort_by_name().into_iter().eq(sorted.iter().map(|(_, first)| *first)));
                 assert_eq!(list.has_duplicates(), has_duplicates);
                 assert_eq!(list.position("absent"), None);
             }

@@ -11,6 +11,7 @@ use crate::base::source::{Place, Span};
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
 use crate::compare::impact::compatibility::MachineTypeGroup;
 use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
+use crate::compare::impact::inherited_artifacts::{InheritedArtifacts, InheritedPairs};
 use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
@@ -64,6 +65,7 @@ fn find_lookup_cause(old: Option<&str>, new: Option<&str>) -> ImpactCause {
 pub(super) fn compare_artifacts<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
+    inherited: Option<&InheritedArtifacts>,
     changes: &mut Vec<Impact<'a>>,
 ) {
     let old = comparison.old;
@@ -76,6 +78,7 @@ pub(super) fn compare_artifacts<'a>(
     let maps = comparison.maps.for_provider_images(Revisions::new(old, new));
     let regions = maps.new.regions();
     let mut collected = ArtifactImpacts::default();
+    let inherited = inherited.and_then(|known| InheritedPairs::new(comparison, machines, known));
     for (&(image, version), index) in &new.versions {
         let Some(previous) = old.versions.get(&(image, version)) else {
             continue;
@@ -102,14 +105,20 @@ pub(super) fn compare_artifacts<'a>(
             if !compatible(old, old_machine, *previous) || !compatible(new, new_machine, *index) {
                 continue;
             }
-            let (Some(was), Some(is)) = (
-                maps.old.cell(old_machine.class, *previous),
-                maps.new.cell(new_machine.class, *index),
-            ) else {
-                continue;
+            let look_up = || {
+                let was =
+                    list_lookups(old, old_machine, maps.old.cell(old_machine.class, *previous)?);
+                let is = list_lookups(new, new_machine, maps.new.cell(new_machine.class, *index)?);
+                let is_same = was.iter().zip(&is).all(|(was, is)| is_same_artifact(was, is));
+                (!is_same).then_some((was, is))
             };
-            let was = list_lookups(old, old_machine, was);
-            let is = list_lookups(new, new_machine, is);
+            let keeps_images = |pairs: &InheritedPairs<'_, 'a>| {
+                pairs.keeps_images(position, (image, version), || look_up().is_none())
+            };
+            if inherited.as_ref().is_some_and(keeps_images) {
+                continue;
+            }
+            let Some((was, is)) = look_up() else { continue };
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
             for mut change in group_regional_changes((old, &was), (new, &is), regions, version_at) {

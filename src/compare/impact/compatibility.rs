@@ -24,6 +24,8 @@ pub(super) struct MachineTypeGroup<'a> {
     pub changed: bool,
     /// Whether the profile defines them itself, rather than inheriting them.
     pub own: bool,
+    /// Whether a legacy `providerConfig` gives them accelerated networking.
+    pub is_accelerated: Revisions<bool>,
 }
 
 /// Image versions that are equivalent to each other in both revisions.
@@ -92,6 +94,7 @@ fn group_machine_types<'a>(
                     new: index,
                     changed,
                     own,
+                    is_accelerated,
                 });
                 groups.len() - 1
             })

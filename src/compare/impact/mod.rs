@@ -11,6 +11,7 @@ mod entries;
 mod flavor_edits;
 mod flavor_effect;
 mod forecasts;
+mod inherited_artifacts;
 mod invalid_pools;
 mod losses;
 mod lost_properties;
@@ -53,6 +54,7 @@ pub(crate) use entries::format_lifecycle;
 pub(crate) use flavor_edits::FlavorEdit;
 pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
 pub(crate) use forecasts::forecast_edited_shoot;
+pub(crate) use inherited_artifacts::InheritedArtifacts;
 pub(crate) use losses::ProfileLoss;
 pub(crate) use merging::ChangeMerger;
 pub(crate) use outline::ProfileOutline;
@@ -452,7 +454,7 @@ pub(crate) fn profile_changes<'a>(
     properties::compare_properties(old, new, edits, &mut changes);
     if let Some((machines, found)) = compatibility {
         changes.extend_from_slice(found);
-        artifacts::compare_artifacts(comparison, machines, &mut changes);
+        artifacts::compare_artifacts(comparison, machines, shared.artifacts, &mut changes);
     }
     changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
     changes.extend_from_slice(&images.upgrade_paths);

@@ -81,7 +81,7 @@ impl<'a> ProfileRevision<'a> {
         self.matcher.find_machine(name).is_some()
     }
 
-    /// Lists the distinct names in alphabetical order, each with its first position.
+    /// Lists the distinct names in natural order, each with its first position.
     pub(super) fn list_machine_types(&self) -> impl Iterator<Item = (&'a str, usize)> {
         let positions = self.matcher.profile().machine_types.sort_by_name().into_iter();
         positions.map(|index| (*self.machine_type(index).name, index))

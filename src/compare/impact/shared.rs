@@ -9,6 +9,7 @@ use super::{Impact, ProfileRevision};
 use crate::analysis::forecast::{ImageUseCache, ProfileEdits};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
+use crate::compare::impact::InheritedArtifacts;
 
 /// The results that depend only on images, machine types and the names of Kubernetes versions.
 /// Profiles that inherit all of these can use the same instance.
@@ -42,4 +43,5 @@ pub(crate) type ProviderResults = Revisions<ImageUseCache>;
 pub(crate) struct SharedResults<'c, 'a> {
     pub images: Option<&'c ImageResults<'a>>,
     pub provider: Option<&'c ProviderResults>,
+    pub artifacts: Option<&'c InheritedArtifacts>,
 }

@@ -25,12 +25,14 @@ type DeadEndKey<'a> = (ImpactEntryKind, &'a str, &'a str, bool);
 type Failures = BTreeMap<Option<usize>, UpdateFailure>;
 
 /// When a version runs out of upgrade paths, and for which pools.
+#[derive(PartialEq)]
 struct DeadEnd<'a> {
     date: Option<Time>,
     pools: Vec<PoolSelector<'a>>,
 }
 
 /// Selects worker pools by Kubernetes version (empty means all) and machine type.
+#[derive(PartialEq)]
 struct PoolSelector<'a> {
     fault: UpdateFailure,
     kubernetes: BTreeSet<&'a str>,
@@ -158,6 +160,7 @@ fn compare_dead_ends<'a>(
         Vec<ImpactCause>,
     > = HashMap::new();
     let positions = LazyCell::new(|| pair_machine_types(old, new));
+    let keeps_positions = LazyCell::new(|| has_same_machine_types(old, new));
     for key in keys {
         let (list, image, version, in_place) = *key;
         let listed_before = find_version(old, list, image, version);
@@ -166,6 +169,9 @@ fn compare_dead_ends<'a>(
         let Some(listed) = listed else { continue };
         let dead_ends = Revisions::new(before.get(key), after.get(key));
         let is_new_version = listed_before.is_none();
+        if !is_new_version && !dead_ends.is_changed() && *keeps_positions {
+            continue;
+        }
         // Adding, removing or retiring a machine type is not a change of this version.
         let locate = |side: Side, index: usize| {
             let position: Revisions<Option<usize>> = positions[side][index];
@@ -220,6 +226,13 @@ fn compare_dead_ends<'a>(
         }
     }
     changes
+}
+
+/// Whether each position has a machine type of the same name in both revisions.
+fn has_same_machine_types(old: &ProfileRevision<'_>, new: &ProfileRevision<'_>) -> bool {
+    let names = Revisions::new(old, new)
+        .map(|revision| revision.spec().machine_types.iter().map(|entry| *entry.name));
+    names.old.eq(names.new)
 }
 
 /// Returns, for each machine type of each revision, its position in those in which it is usable.

@@ -31,6 +31,7 @@ use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
+use crate::base::memo::Memo;
 use crate::base::progress::Step;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::CompareOptions;
@@ -117,6 +118,7 @@ pub(super) fn analyze_pairs<'a>(
         sources,
         settings,
         options: CompareOptions { now: settings.now, trust },
+        inherited_artifacts: Memo::unbounded(),
     });
     let after = &compared.snapshots.new;
     let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);

@@ -48,7 +48,7 @@ pub(crate) enum EditTrust {
 }
 
 /// Indices into the lists of a map's matcher.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct MappedPair {
     pub machine: usize,
     pub version: usize,

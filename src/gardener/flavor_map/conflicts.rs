@@ -63,12 +63,13 @@ impl<'t> FlavorMap<'_, 't> {
         let Some(index) = self.boot_index else {
             return 0;
         };
+        let group = index.group(machine);
         // In the legacy format, a list of names turns acceleration on.
-        let is_listed = index.limits(machine).lacks_acceleration
+        let is_listed = index.group_limits(group).lacks_acceleration
             && self
                 .catalog
                 .is_some_and(|catalog| catalog.lists_as_accelerated(*machine.machine_type.name));
-        2 * index.group(machine) + usize::from(is_listed)
+        2 * group + usize::from(is_listed)
     }
 
     pub(super) fn find_image_conflict(

@@ -115,7 +115,11 @@ impl BootIndex {
     }
 
     pub(crate) fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> &BootLimits {
-        &self.limits[self.group(machine)]
+        self.group_limits(self.group(machine))
+    }
+
+    pub(crate) fn group_limits(&self, group: usize) -> &BootLimits {
+        &self.limits[group]
     }
 
     /// Reads only those facts of an image that can conflict with a machine type.

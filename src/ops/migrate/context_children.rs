@@ -46,7 +46,7 @@ pub(super) fn find_changed_children(
         find_profile(side, position)
             .is_none_or(|item| validated[side].first_error_of(item).is_none())
     };
-    let inherited = InheritedPairs::default();
+    let inherited = InheritedPairs::unbounded();
     let options = VerificationOptions { images, omits_harmless: true };
     let context = PairContext { merges, options, inherited: &inherited, now: settings.now };
     visit_merged(

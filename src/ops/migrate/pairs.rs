@@ -1,7 +1,7 @@
 //! Compares the answer for every pair of machine type and image version before and after a migration.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use super::differences::{ArtifactDifference, DifferenceCause};
 use super::image_options::{ImageAssignment, ImageBuild};
@@ -10,6 +10,7 @@ use crate::analysis::messages::image_version;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::grouping::group_by_key;
+use crate::base::memo::Memo;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
@@ -70,7 +71,7 @@ struct Succession<'t> {
 }
 
 /// The result for machine types that are alike in both revisions.
-struct PairResult {
+pub(super) struct PairResult {
     effect: PairEffect,
     with_artifact: usize,
     /// Their machine type is empty.
@@ -83,8 +84,8 @@ struct PairResult {
 
 /// The results for the entries that children inherit, so that each is computed for only one of them.
 /// All of these children must have the same parent and the same merges.
-#[derive(Default)]
-pub(super) struct InheritedPairs(Mutex<HashMap<(String, bool, String), Arc<PairResult>>>);
+/// The key has the position of the machine type, whether it is accelerated, and the version.
+pub(super) type InheritedPairs = Memo<(usize, bool, String), Arc<PairResult>>;
 
 #[derive(Clone, Copy)]
 pub(super) struct VerificationOptions<'o> {
@@ -146,6 +147,10 @@ pub(super) fn compare_pairs<'t>(
         });
         ((key.old, key.new, accelerated.contains(*name(index))), index)
     }));
+    let list_own = |members: &[usize]| {
+        Vec::from_iter(members.iter().copied().filter(|member| !is_inherited_type(*member)))
+    };
+    let own_members = Vec::from_iter(groups.iter().map(|(_, members)| list_own(members)));
     let own_versions = profiles.map(EffectiveProfile::list_own_versions).transpose();
     let mut result = PairComparison::default();
     for succession in &successions {
@@ -157,13 +162,14 @@ pub(super) fn compare_pairs<'t>(
             });
         let first_group = result.summary.groups.len();
         let mut differences = Vec::new();
-        for ((_, _, is_accelerated), members) in &groups {
-            let compare = || comparer.compare(members[0], succession);
-            let first = name(members[0]);
+        for (((_, _, is_accelerated), members), own) in groups.iter().zip(&own_members) {
+            let compare = || Arc::new(comparer.compare(members[0], succession));
             let pair = if is_shared && is_inherited_type(members[0]) {
-                inherited.get_or_compare(*first, *is_accelerated, succession.name, compare)
+                let (image, version_name) = succession.name;
+                let key = (members[0], *is_accelerated, image_version(image, version_name));
+                inherited.get_or_compute(key, compare)
             } else {
-                Arc::new(compare())
+                compare()
             };
             result.compared += regions.len() * members.len();
             result.summary.differences += pair.differences.len() * members.len();
@@ -179,20 +185,16 @@ pub(super) fn compare_pairs<'t>(
                 }));
             }
             // The report of the parent covers the rest.
-            for member in members {
-                if !is_inherited || !is_inherited_type(*member) {
-                    result.summary.add(&pair, *name(*member), succession.name, first_group);
-                }
+            for member in if is_inherited { own } else { members } {
+                result.summary.add(&pair, *name(*member), succession.name, first_group);
             }
         }
         differences.stable_sort_by_key(|(member, _)| *member);
         result.differences.extend(differences.into_iter().map(|(_, difference)| difference));
     }
-    for (_, members) in &groups {
+    for ((_, members), own) in groups.iter().zip(&own_members) {
         let machine = Revisions::both(members[0]);
-        let own = members
-            .iter()
-            .filter(|member| machines.new[**member].is_usable() && !is_inherited_type(**member));
+        let own = own.iter().filter(|member| machines.new[**member].is_usable());
         if own.clone().next().is_some()
             && comparer.comparison.find_last_admitted(machine, Some(now)).is_some()
         {
@@ -200,25 +202,6 @@ pub(super) fn compare_pairs<'t>(
         }
     }
     Some(result)
-}
-
-impl InheritedPairs {
-    fn get_or_compare(
-        &self,
-        machine_type: &str,
-        is_accelerated: bool,
-        (image, version): VersionName<'_>,
-        compare: impl FnOnce() -> PairResult,
-    ) -> Arc<PairResult> {
-        let key = (machine_type.to_owned(), is_accelerated, image_version(image, version));
-        let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = lock().get(&key).cloned();
-        known.unwrap_or_else(|| {
-            let result = Arc::new(compare());
-            lock().insert(key, Arc::clone(&result));
-            result
-        })
-    }
 }
 
 impl PairSummary {

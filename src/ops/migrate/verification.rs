@@ -180,7 +180,7 @@ pub(super) fn verify_migrations(
     };
     let [update, create] = [Operation::Update, Operation::Create]
         .map(|operation| revisions.validate(operation, settings));
-    let inherited = InheritedPairs::default();
+    let inherited = InheritedPairs::unbounded();
     let verify = |index: usize, [old, new]: [Option<&EffectiveProfile<'_>>; 2]| {
         let (old_profile, new_profile) = old.zip(new)?;
         let old_item = find_object(Side::Old, index)?;

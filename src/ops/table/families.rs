@@ -22,16 +22,17 @@ enum Pattern<'t> {
 /// machine types of the profile.
 pub(super) fn list_families(members: &[&str], all: &[&str]) -> Vec<(String, usize)> {
     let member_names: HashSet<&str> = members.iter().copied().collect();
-    let others: Vec<&str> =
+    let mut others: Vec<&str> =
         all.iter().copied().filter(|name| !member_names.contains(name)).collect();
+    others.sort_unstable();
+    let mut sorted = members.to_vec();
+    sorted.sort_unstable();
     let candidates =
         members.iter().flat_map(|name| list_patterns(name)).map(|pattern| (pattern, ()));
     let mut exclusive: Vec<(Pattern<'_>, Vec<&str>)> = group_by_key(candidates)
         .into_iter()
-        .filter(|(pattern, _)| !others.iter().any(|name| pattern.matches(name)))
-        .map(|(pattern, _)| {
-            (pattern, members.iter().copied().filter(|name| pattern.matches(name)).collect())
-        })
+        .filter(|(pattern, _)| pattern.select(&others).next().is_none())
+        .map(|(pattern, _)| (pattern, pattern.select(&sorted).collect()))
         .collect();
     // A word identifies a row only if many of its members have it.
     exclusive.retain(|(pattern, names)| match pattern {
@@ -54,6 +55,16 @@ pub(super) fn list_families(members: &[&str], all: &[&str]) -> Vec<(String, usiz
 }
 
 impl Pattern<'_> {
+    /// Lists the `sorted` names that match.
+    fn select<'n>(self, sorted: &[&'n str]) -> impl Iterator<Item = &'n str> {
+        let start = match self {
+            Self::Word(_) => "",
+            Self::Ends(start, _) | Self::Letter(start, ..) => start,
+        };
+        let rest = sorted[sorted.partition_point(|name| *name < start)..].iter().copied();
+        rest.take_while(move |name| name.starts_with(start)).filter(move |name| self.matches(name))
+    }
+
     fn matches(self, name: &str) -> bool {
         match self {
             Self::Word(word) => name.contains(word),

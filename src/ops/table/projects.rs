@@ -3,11 +3,10 @@
 use super::filter::matches_any;
 use super::{TableFilters, TableKind, TableOptions};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::model::time::Time;
 use crate::gardener::flavor_map::FlavorMap;
 use crate::gardener::matching::{Matcher, NamePattern};
-use crate::ops::projects::{ProjectSummary, RequestedEntries, summarize_project};
+use crate::ops::projects::{ProjectSummary, RequestedEntries, ShownParent, summarize_project};
 
 impl TableFilters {
     /// Whether a profile has a region, a row and a column that pass.
@@ -26,12 +25,13 @@ impl TableFilters {
     /// Returns `None` if no row or no column passes, or if the project needs a table of its own.
     pub(crate) fn summarize_project(
         &self,
-        parent: &IndexedProfile<'_>,
+        shown: &ShownParent<'_>,
         child: &EffectiveProfile<'_>,
         regions: &[NamePattern],
         options: TableOptions,
     ) -> Option<ProjectSummary> {
         let TableOptions { kind, now, .. } = options;
+        let parent = &shown.indexed;
         let written = child.item.body.profile()?;
         let inherited = &parent.profile.profile;
         let extends_table = match kind {
@@ -70,6 +70,6 @@ impl TableFilters {
         let catalog = child.decoded_catalog();
         let boot_index = parent.boot_index.extend(&matcher, &child.item.hardware(&child.profile));
         let map = FlavorMap::new(&matcher, child.evidence(catalog.as_ref(), &boot_index), names);
-        Some(summarize_project(parent, child, &map, &requested))
+        Some(summarize_project(shown, child, &map, &requested))
     }
 }

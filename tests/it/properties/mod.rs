@@ -20,5 +20,6 @@ mod migration;
 mod mistakes;
 pub(crate) mod retirement;
 pub(crate) mod selection;
+mod siblings;
 mod slips;
 mod typos;

@@ -198,9 +198,10 @@ impl<'r, 'a> MatchRun<'r, 'a> {
     ) -> Option<ProjectSummary> {
         let parent = parents.find(matched.profile)?;
         if let Some(bastion) = &mapped.bastion {
-            return summarize_bastion(parent, matched.profile, &mapped.map, self.now).filter(
-                |summary| summary.differences.is_empty() || mapped.can_start_bastion(bastion),
-            );
+            return summarize_bastion(&parent.indexed, matched.profile, &mapped.map, self.now)
+                .filter(|summary| {
+                    summary.differences.is_empty() || mapped.can_start_bastion(bastion)
+                });
         }
         let ResolvedQuery { machines, versions, .. } = &matched.entries;
         let requested =

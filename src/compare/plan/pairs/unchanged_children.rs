@@ -82,6 +82,7 @@ impl<'a> Family<'a> {
         let shared = SharedResults {
             images: self.siblings.find_images(profiles, merge, edits, now),
             provider: self.siblings.find_provider_results(profiles),
+            artifacts: None,
         };
         let matchers = profiles.map(|effective| Matcher::new(&effective.profile));
         let Revisions { old, new } =

@@ -29,6 +29,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             reporter,
         );
     });
+    let distinct = view.profile.machine_types.list_distinct();
+    let mut capabilities = distinct.iter().flat_map(|entry| entry.capabilities.iter());
+    if !capabilities.any(|capability| capability.values.is_empty()) {
+        return;
+    }
     walk::machine_types(view.profile, |path, machine_type| {
         let capabilities = machine_type.capabilities.iter();
         check_capabilities(

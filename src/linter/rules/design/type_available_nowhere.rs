@@ -29,12 +29,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         ValidatedPart::Merged => "ask the parent's owner to make it available in a zone",
         _ => "make it available in a zone",
     };
-    walk::machine_types(profile, |path, entry| {
-        if *entry.usable != Some(false) {
-            let lists = zones.iter().map(|zone| &zone.unavailable_machine_types[..]);
-            report_if_unavailable("machine type", remedy, entry.name, path, lists, reporter);
-        }
-    });
+    if zones.iter().all(|zone| !zone.unavailable_machine_types.is_empty()) {
+        walk::machine_types(profile, |path, entry| {
+            if *entry.usable != Some(false) {
+                let lists = zones.iter().map(|zone| &zone.unavailable_machine_types[..]);
+                report_if_unavailable("machine type", remedy, entry.name, path, lists, reporter);
+            }
+        });
+    }
     for (index, entry) in profile.volume_types.iter().enumerate() {
         if *entry.usable != Some(false) {
             let lists = zones.iter().map(|zone| &zone.unavailable_volume_types[..]);

@@ -2,7 +2,9 @@ use std::collections::BTreeMap;
 
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Span;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId};
+use crate::gardener::matching::{
+    IndexedImageVersion, IndexedMachineType, MachineClass, MachineClassId,
+};
 use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
@@ -58,14 +60,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 Classification::Preview => 1,
                 _ => 2,
             });
-        let machines = classes.machines_of(&machine_classes);
         // If the problem is entirely inherited, it is reported on the parent.
-        let inherited = |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.is_inherited();
-        if machines.iter().any(inherited)
+        let affected =
+            classes.machines().iter().filter(|class| machine_classes.contains(&class.id));
+        let mut members = affected.flat_map(MachineClass::members);
+        if members.any(|machine| machine.machine_type.is_inherited())
             && versions.iter().all(|version| state_span(version).is_elsewhere())
         {
             continue;
         }
+        let machines = classes.machines_of(&machine_classes);
         if let (Some(version), Some(machine)) = (best, machines.first()) {
             let report = report(
                 &classes,
