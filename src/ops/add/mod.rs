@@ -380,16 +380,18 @@ fn copy_version<'a, T>(
     // For validation, the copied references stand in for those that are left blank.
     let mut known_references = matched.values.clone();
     known_references.retain(|_, value| !value.is_empty());
-    let apply = |copier: &VersionCopier<'_>| {
-        let text = edit_text(copier, &known_references)?;
-        Some(EditedFiles::new(sources, [(item.file, text.as_str())]))
+    let completed_text = if known_references.len() == matched.values.len() {
+        text.clone()
+    } else {
+        edit_text(&copier, &known_references).ok_or_else(uneditable)?
     };
-    let mut edited = apply(&copier).ok_or_else(uneditable)?;
+    let apply = |text: &str| EditedFiles::new(sources, [(item.file, text)]);
+    let mut edited = apply(&completed_text);
     let errors = edited.new_errors(files, settings);
     let resolves_errors = |classification, deprecate| {
         !errors.is_empty()
-            && apply(&copier_for(classification, deprecate))
-                .is_some_and(|edited| edited.new_errors(files, settings).is_empty())
+            && edit_text(&copier_for(classification, deprecate), &known_references)
+                .is_some_and(|text| apply(&text).new_errors(files, settings).is_empty())
     };
 
     let file = edited.sources.add(item.source.with_text(text.as_str()));
@@ -403,11 +405,9 @@ fn copy_version<'a, T>(
             list_blank_references(new_item, fields, (entry.image, entry.name), (template, like))
         }
     };
-    let are_reported = blanks.is_empty() || {
-        let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
-        introduced_errors(&errors, blank.new_errors(files, settings)).len() >= blanks.len()
-    };
-    let completed_text = edit_text(&copier, &known_references).ok_or_else(uneditable)?;
+    let are_reported = blanks.is_empty()
+        || introduced_errors(&errors, apply(&text).new_errors(files, settings)).len()
+            >= blanks.len();
     let mut flavors = describe_flavors(new, &matched, &edited, files).ok_or_else(uneditable)?;
     let groups = std::mem::take(&mut flavors.groups);
     let related = RelatedChanges {
