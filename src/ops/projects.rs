@@ -25,8 +25,8 @@ pub(crate) struct ShownParents<'a>(Vec<ShownParent<'a>>);
 
 pub(crate) struct ShownParent<'a> {
     pub indexed: IndexedProfile<'a>,
-    /// Whether one of its pairs runs in the requested regions. A child asks that for an equivalent
-    /// machine type of its own.
+    /// Whether each of its pairs runs in the requested regions. Children reuse these answers for
+    /// their equivalent machine types.
     runs: Memo<MappedPair, bool>,
 }
 

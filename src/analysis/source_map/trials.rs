@@ -55,7 +55,7 @@ enum Trial {
 
 impl<'s> SourceMap<'s> {
     /// Tests in one render all the places at which templates spell out what the `findings` mark.
-    /// A marker in a template changes no value, so these guesses do not disturb each other.
+    /// If that render fails, each finding tests its own guesses later.
     pub(crate) fn try_literals(&self, findings: &[Finding]) {
         let mut guesses: BTreeMap<usize, BTreeSet<Place>> = BTreeMap::new();
         for finding in

@@ -11,7 +11,7 @@ use crate::base::source::{Place, Span};
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
 use crate::compare::impact::compatibility::MachineTypeGroup;
 use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
-use crate::compare::impact::inherited_artifacts::{InheritedArtifacts, InheritedPairs};
+use crate::compare::impact::inherited_artifacts::{ChildPairs, InheritedArtifacts};
 use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
@@ -78,7 +78,7 @@ pub(super) fn compare_artifacts<'a>(
     let maps = comparison.maps.for_provider_images(Revisions::new(old, new));
     let regions = maps.new.regions();
     let mut collected = ArtifactImpacts::default();
-    let inherited = inherited.and_then(|known| InheritedPairs::new(comparison, machines, known));
+    let inherited = inherited.and_then(|known| ChildPairs::new(comparison, machines, known));
     for (&(image, version), index) in &new.versions {
         let Some(previous) = old.versions.get(&(image, version)) else {
             continue;
@@ -112,7 +112,7 @@ pub(super) fn compare_artifacts<'a>(
                 let is_same = was.iter().zip(&is).all(|(was, is)| is_same_artifact(was, is));
                 (!is_same).then_some((was, is))
             };
-            let keeps_images = |pairs: &InheritedPairs<'_, 'a>| {
+            let keeps_images = |pairs: &ChildPairs<'_, 'a>| {
                 pairs.keeps_images(position, (image, version), || look_up().is_none())
             };
             if inherited.as_ref().is_some_and(keeps_images) {

@@ -1,5 +1,5 @@
-//! Remembers the pairs whose provider images an edit of a parent keeps, so that only one of its
-//! NamespacedCloudProfiles has to look them up in each region.
+//! Remembers which inherited pairs keep their provider images, so that the NamespacedCloudProfiles
+//! of one parent need not each look them up in every region.
 
 use std::collections::HashSet;
 
@@ -21,7 +21,7 @@ pub(crate) struct PairKey {
     version: String,
 }
 
-/// Stands for the machine types that get the provider images of one of the parent.
+/// A machine type of the parent, which stands for all that get the same provider images.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct InheritedMachine {
     /// Where the parent lists that machine type.
@@ -30,7 +30,7 @@ struct InheritedMachine {
 }
 
 /// The pairs of one child that are equivalent to those of its parent.
-pub(super) struct InheritedPairs<'c, 'a> {
+pub(super) struct ChildPairs<'c, 'a> {
     known: &'c InheritedArtifacts,
     parent: Revisions<(FileId, usize)>,
     /// For each group of machine types.
@@ -38,7 +38,7 @@ pub(super) struct InheritedPairs<'c, 'a> {
     own_versions: Revisions<HashSet<(&'a str, &'a str)>>,
 }
 
-impl<'c, 'a> InheritedPairs<'c, 'a> {
+impl<'c, 'a> ChildPairs<'c, 'a> {
     /// Returns `None` for a CloudProfile, and for a child in which any pair can differ.
     pub(super) fn new(
         comparison: ProfileComparison<'_, 'a>,
@@ -68,7 +68,8 @@ impl<'c, 'a> InheritedPairs<'c, 'a> {
         })
     }
 
-    /// Returns `false` unless the pair is inherited. `compare` is called for only one of the children.
+    /// Whether an inherited pair keeps its provider images. Calls `compare` unless a sibling has
+    /// the answer. Returns `false` for any other pair.
     pub(super) fn keeps_images(
         &self,
         group: usize,
