@@ -11,6 +11,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::linter::lint;
+use crate::linter::lint::decisions::describes_request;
 pub use crate::linter::lint::decisions::is_rejection;
 use crate::linter::rules::provider::uncertain_rejection;
 use crate::linter::rules::{self, RuleRole};
@@ -23,7 +24,7 @@ pub(super) fn find_rejection(findings: &[Finding]) -> Option<&Finding> {
 fn describes_change(finding: &Finding, operation: Operation) -> bool {
     match rules::role(finding.rule) {
         Some(RuleRole::Dropped) => operation == Operation::Create,
-        Some(RuleRole::Change | RuleRole::Withdrawal | RuleRole::Unchecked) => true,
+        Some(role) if describes_request(role) => true,
         _ => finding.rule == uncertain_rejection::RULE.name,
     }
 }

@@ -53,7 +53,7 @@ pub(crate) fn rejections_caused_by(
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
         let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
-        let mut findings = request.run_with(&revise_findings).findings;
+        let mut findings = request.for_errors().run_with(&revise_findings).findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };

@@ -261,6 +261,7 @@ fn is_equal(old: Cursor<'_>, new: Cursor<'_>) -> bool {
     let old_tree = old.tree();
     let new_tree = new.tree();
     match (old.value(), new.value()) {
+        _ if old.has_same_text(new) => true,
         (NodeValue::Sequence, NodeValue::Sequence) => {
             let before = old_tree.items(old_node);
             let after = new_tree.items(new_node);

@@ -4,15 +4,11 @@ use std::sync::Arc;
 
 use crate::analysis::forecast::Forecaster;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::{Capabilities, MachineType};
-use crate::base::short_strings::strings_equal;
 use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
 use crate::gardener::maintenance::MaintainedPool;
 use crate::gardener::node_setup::{ACCELERATED_NETWORKING, BootDisk, NodeSetup};
-use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
 use crate::gardener::shoot::ImageVersion;
 
@@ -21,10 +17,6 @@ pub(crate) type PoolSetup<'a> = NodeSetup<'a, ArtifactFields<'a>>;
 
 /// The fields that identify a provider image, such as `ami` and its value.
 pub(crate) type ArtifactFields<'a> = Vec<(&'static str, &'a str)>;
-
-/// For the references of a provider image, the positions of the image versions in a
-/// `providerConfig` that have any of them.
-pub(crate) type ImageUseCache = Memo<Vec<String>, Vec<(usize, usize)>>;
 
 /// Capabilities and their values.
 pub(crate) type FlavorValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
@@ -149,24 +141,13 @@ impl<'a> Forecaster<'_, 'a> {
         let Some(artifacts) = &self.profile.artifacts else {
             return Vec::new();
         };
-        let is_wanted =
-            |reference: &str| fields.iter().any(|(_, value)| strings_equal(value, reference));
         let vocabulary = self.catalog.matcher.vocabulary();
-        let has_reference = |version: &ProviderVersion<'a>| {
-            version.mappings().any(|mapping| is_wanted(*mapping.reference))
-                || list_global_references(version).any(|reference| is_wanted(*reference.value))
-        };
-        let key = fields.iter().map(|(_, value)| (*value).to_owned()).collect();
-        let positions =
-            self.shared_image_uses.unwrap_or(&self.image_uses).get_or_compute(key, || {
-                let entries =
-                    artifacts.config.entries().filter(|(_, _, version)| has_reference(version));
-                entries.map(|(position, ..)| position).collect()
-            });
-        positions
+        let references = fields.iter().map(|(_, value)| *value).collect();
+        artifacts
+            .config
+            .find_referencing(&references)
             .into_iter()
-            .map(|(image, version)| &artifacts.config.images[image].versions[version])
-            .flat_map(|version| {
+            .flat_map(|(_, version)| {
                 architectures::list_uses(&artifacts.provider.fields, vocabulary, version)
             })
             .filter(|entry| fields.contains(&(entry.field, *entry.artifact)))

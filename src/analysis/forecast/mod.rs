@@ -42,9 +42,7 @@ pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use flavors::{FlavorChange, ValueChange, format_value_changes};
 pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
-pub(crate) use images::{
-    FlavorValues, ImageUseCache, PoolSetup, build_pool_setup, sort_capabilities,
-};
+pub(crate) use images::{FlavorValues, PoolSetup, build_pool_setup, sort_capabilities};
 pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
 pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};
 pub(crate) use steps::Component;
@@ -121,9 +119,6 @@ pub(crate) struct Forecaster<'p, 'a> {
     image_lookup: OnceLock<Option<ImageLookupCache<'a, 'a>>>,
     artifacts: OnceLock<Option<Catalog<'a, 'a>>>,
     boot_index: OnceLock<BootIndex>,
-    /// The cache of the profiles with the same `providerConfig`, which replaces `image_uses`.
-    shared_image_uses: Option<&'p ImageUseCache>,
-    image_uses: ImageUseCache,
     selections: Memo<SelectionKey<'a>, Arc<SelectedImage<'a>>>,
     transitions: OnceLock<Vec<windows::VersionTransition>>,
     /// The planned windows, by the cluster without pool names.
@@ -149,8 +144,6 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             image_lookup: OnceLock::new(),
             artifacts: OnceLock::new(),
             boot_index: OnceLock::new(),
-            shared_image_uses: None,
-            image_uses: Memo::new(),
             selections: Memo::new(),
             transitions: OnceLock::new(),
             schedules: Memo::new(),
@@ -163,11 +156,6 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     ) -> Self {
         self.shared_lookup = lookup;
-        self
-    }
-
-    pub(crate) fn with_image_uses(mut self, cache: Option<&'p ImageUseCache>) -> Self {
-        self.shared_image_uses = cache;
         self
     }
 

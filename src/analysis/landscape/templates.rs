@@ -32,7 +32,7 @@ pub(super) fn read_documents(source: &Source) -> Vec<YamlDocument<'_>> {
         }
         DocumentContent::Unknown(_) | DocumentContent::List(_) => false,
     };
-    yaml::read_with_placeholders(text, source.substitution, &|document| {
+    yaml::accept_placeholders(yaml::read_source(source), text, source.substitution, &|document| {
         let contents = object::classify_document(&document.tree, text);
         !contents.is_empty() && contents.iter().all(is_known)
     })

@@ -17,6 +17,7 @@ use crate::analysis::uses::maintenance_targets::{
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::capability::CapabilityRow;
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::gardener::provider::lookup::Artifact;
@@ -154,8 +155,10 @@ fn choose_image<'t>(
     if !image.is_compatible || !tied.is_empty() {
         return None;
     }
-    let row = flavor
-        .map_or_else(|| machine.row.clone(), |index| machine.row.common(&version.flavors[index]));
+    let row = flavor.map_or_else(
+        || CapabilityRow::clone(&machine.row),
+        |index| machine.row.common(&version.flavors[index]),
+    );
     let mut values = Vec::new();
     for capability in 0..layout.capabilities() {
         let name = layout.name(capability);

@@ -72,8 +72,7 @@ impl<'s> FileCache<'s> {
     }
 
     pub(super) fn documents(&self, file: FileId) -> Rc<Vec<YamlDocument<'s>>> {
-        let text = self.sources.get(file).text();
-        self.documents.get(file, || yaml::read(text))
+        self.documents.get(file, || yaml::read_source(self.sources.get(file)))
     }
 
     /// Parses a text that is made from a source, such as one with markers.

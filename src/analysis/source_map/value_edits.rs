@@ -123,6 +123,9 @@ impl TreeComparer<'_, '_> {
     }
 
     fn compare(&mut self, old: NodeId, new: NodeId, key: &str, parent: Option<Span>) {
+        if self.old.has_same_text(old, self.new, new) {
+            return;
+        }
         let was = self.old.value(old);
         let is = self.new.value(new);
         if was != is {

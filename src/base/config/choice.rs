@@ -55,6 +55,12 @@ impl RuleSelection {
         is_selected_by_name(self.for_finding(finding), &names)
     }
 
+    /// Whether a setting makes the findings of some rule errors.
+    pub(crate) fn has_raised_errors(&self) -> bool {
+        let mut severities = self.layers.iter().flat_map(|layer| layer.severities.values());
+        severities.any(|severity| *severity == Severity::Error)
+    }
+
     pub(crate) fn finding_severity(&self, finding: &Finding) -> Option<Severity> {
         let names = self.list_names(finding, |layer, rule| layer.severities.contains_key(rule));
         self.for_finding(finding).find_map(|layer| layer.severity(&names))

@@ -7,7 +7,7 @@ use std::hash::Hash;
 use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
 use crate::base::model::lifecycle::{self, Classification, CurrentClassification, Stage};
 use crate::base::model::quantity::Quantity;
-use crate::base::model::shared_list::{Matchable, Named, SharedList};
+use crate::base::model::shared_list::{Inheritable, Matchable, Named, SharedList};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
@@ -563,6 +563,12 @@ impl Named for VolumeType<'_> {
 impl Named for Region<'_> {
     fn name(&self) -> &str {
         self.name.value
+    }
+}
+
+impl Inheritable for MachineType<'_> {
+    fn is_inherited(&self) -> bool {
+        MachineType::is_inherited(self)
     }
 }
 

@@ -243,6 +243,13 @@ impl<'t> Cursor<'t> {
         }
     }
 
+    /// Whether both are collections with the same text. If not, they may still be equal.
+    pub(crate) fn has_same_text(self, other: Cursor<'_>) -> bool {
+        let nodes = self.node.zip(other.node);
+        nodes
+            .is_some_and(|(node, other_node)| self.tree.has_same_text(node, other.tree, other_node))
+    }
+
     /// A time that may be absent.
     #[must_use]
     pub(crate) fn moment(self) -> Spanned<TimestampField> {

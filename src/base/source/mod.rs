@@ -20,6 +20,7 @@ use crate::base::encoding::FileEncoding;
 use crate::base::field_evidence::FieldEvidence;
 use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::GardenerRelease;
+use crate::base::yaml::DocumentCache;
 
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
 pub(crate) use known_secrets::KnownSecrets;
@@ -163,6 +164,8 @@ pub struct Source {
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
+    /// Caches [`crate::base::yaml::read_source`].
+    pub(crate) documents: DocumentCache,
     /// Caches [`crate::base::yaml::isolate_blocks`].
     pub(crate) blocks: OnceLock<String>,
     /// Caches [`Source::may_hold_secrets`].

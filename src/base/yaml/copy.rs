@@ -35,6 +35,7 @@ impl Tree<'_> {
         let span = self.span(root);
         let mut copier =
             TreeCopier { original: self, copy: Tree::with_capacity(text, span.len(), self.json) };
+        copier.copy.is_copy = true;
         copier.copy.substitution = self.substitution;
         copier.copy.known_secrets = self.known_secrets.clone();
         copier.copy.root = copier.copy_value(Some(root), span, edits, 0);

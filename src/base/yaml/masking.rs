@@ -25,7 +25,16 @@ pub(crate) fn read_with_placeholders<'s>(
     level: Substitution,
     accepts: &dyn Fn(&YamlDocument<'s>) -> bool,
 ) -> Vec<YamlDocument<'s>> {
-    let mut documents = super::read(text);
+    accept_placeholders(super::read(text), text, level, accepts)
+}
+
+/// Like [`read_with_placeholders`], for the `documents` that were read from `text`.
+pub(crate) fn accept_placeholders<'s>(
+    mut documents: Vec<YamlDocument<'s>>,
+    text: &'s str,
+    level: Substitution,
+    accepts: &dyn Fn(&YamlDocument<'s>) -> bool,
+) -> Vec<YamlDocument<'s>> {
     // Flux parses a manifest before it substitutes variables.
     if level >= Substitution::Expressions && !documents.iter().all(YamlDocument::readable) {
         let masked = MaskedText::new(text, level);

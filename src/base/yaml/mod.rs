@@ -4,6 +4,7 @@
 mod alias;
 mod blocks;
 mod build;
+mod cache;
 mod comment;
 mod copy;
 mod decode;
@@ -32,13 +33,14 @@ mod write;
 mod tests;
 
 pub(crate) use blocks::isolate_blocks;
+pub(crate) use cache::{DocumentCache, read_source};
 pub(crate) use comment::{Comment, all_comments, comments};
 pub(crate) use copy::EditStep;
 pub use decode::decode_text;
 pub(crate) use decode::decode_with_encoding;
 pub(crate) use json::looks_like_json;
 pub(crate) use locate::TreeStep;
-pub(crate) use masking::read_with_placeholders;
+pub(crate) use masking::{accept_placeholders, read_with_placeholders};
 pub(crate) use placeholder::{
     find_placeholders, may_have_markers, replace_placeholders, scan_placeholders,
 };

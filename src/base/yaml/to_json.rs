@@ -38,6 +38,7 @@ impl Tree<'_> {
         let is_same = |left: NodeId, right: NodeId| self.has_same_json(left, other, right);
         match (self.value(id), other.value(other_id)) {
             (NodeValue::String(left), NodeValue::String(right)) => left == right,
+            _ if self.has_same_text(id, other, other_id) => true,
             (NodeValue::Sequence, NodeValue::Sequence) => {
                 let left = self.items(id);
                 let right = other.items(other_id);
@@ -54,6 +55,27 @@ impl Tree<'_> {
             }
             _ => self.to_json(id) == other.to_json(other_id),
         }
+    }
+
+    /// Whether two collections are written in the same way, and so are equal. Most of a large
+    /// manifest is, in two revisions.
+    pub(crate) fn has_same_text(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
+        let text = self.raw(id, self.text());
+        let is_same = self.is_verbatim()
+            && other.is_verbatim()
+            && self.json == other.json
+            && self.collection(id).is_some()
+            && text == other.raw(other_id, other.text());
+        // The value of a block scalar also depends on the lines after it.
+        is_same
+            && memchr::memchr2(b'|', b'>', text.as_bytes()).is_none()
+            && (text.starts_with(['[', '{']) || self.find_margin(id) == other.find_margin(other_id))
+    }
+
+    /// The length of the line before a node. It decides what the later lines of a block belong to.
+    fn find_margin(&self, id: NodeId) -> usize {
+        let before = self.text().as_bytes()[..self.span(id).range().start].iter();
+        before.rev().take_while(|byte| !matches!(byte, b'\n' | b'\r')).count()
     }
 
     fn keys(&self, id: NodeId) -> impl Iterator<Item = &str> {

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use super::resolve::may_be_typed;
 use crate::base::short_strings::bytes_equal;
@@ -194,7 +194,7 @@ fn key_bit(key: &[u8]) -> u32 {
 }
 
 /// A scalar whose length or text does not fit into its node.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct OwnedScalar {
     style: Style,
     /// `None` if the value is borrowed from the source.
@@ -203,7 +203,7 @@ struct OwnedScalar {
 }
 
 /// The data of an alias that does not fit in its node.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct AliasData {
     target: Option<NodeId>,
     end: u32,
@@ -248,7 +248,7 @@ pub struct MappingEntry {
 }
 
 /// Side tables for rarely used YAML features.
-#[derive(Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct SideTables {
     pub(super) tags: BTreeMap<NodeId, Tag>,
     pub(super) anchors: BTreeMap<NodeId, Anchor>,
@@ -271,25 +271,28 @@ static EMPTY_SIDE_TABLES: SideTables = SideTables {
     open: Vec::new(),
 };
 
+/// It owns its lists, or borrows those of the tree that a source has kept.
 #[derive(Debug, Default)]
 pub struct Tree<'s> {
     /// The source that spans refer to.
     text: &'s str,
-    nodes: Vec<PackedNode>,
+    nodes: Cow<'s, [PackedNode]>,
     /// The items of all sequences, contiguous per sequence.
-    items: Vec<NodeId>,
+    items: Cow<'s, [NodeId]>,
     /// The entries of all mappings in the same way.
-    pairs: Vec<(NodeId, NodeId)>,
-    ranges: Vec<ChildRange>,
-    owned_scalars: Vec<OwnedScalar>,
-    aliases: Vec<AliasData>,
+    pairs: Cow<'s, [(NodeId, NodeId)]>,
+    ranges: Cow<'s, [ChildRange]>,
+    owned_scalars: Cow<'s, [OwnedScalar]>,
+    aliases: Cow<'s, [AliasData]>,
     pub(crate) root: Option<NodeId>,
     /// Read as JSON: numbers keep their text, and no plain scalar is typed by YAML's rules.
     pub(crate) json: bool,
+    /// Whether it was built from another tree, so that its nodes can differ from its text.
+    pub(super) is_copy: bool,
     /// Which placeholders stand for unknown values.
     pub(crate) substitution: Substitution,
     pub(crate) known_secrets: KnownSecrets,
-    side_tables: Option<Box<SideTables>>,
+    side_tables: Option<Arc<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
 }
@@ -316,9 +319,9 @@ impl<'s> Tree<'s> {
             text,
             json,
             // Typical manifests have a node every 8 to 12 bytes, and half of the nodes are keys.
-            nodes: Vec::with_capacity(bytes / 8 + 2),
-            pairs: Vec::with_capacity(bytes / 16 + 2),
-            ranges: Vec::with_capacity(bytes / 40 + 2),
+            nodes: Vec::with_capacity(bytes / 8 + 2).into(),
+            pairs: Vec::with_capacity(bytes / 16 + 2).into(),
+            ranges: Vec::with_capacity(bytes / 40 + 2).into(),
             ..Self::default()
         }
     }
@@ -329,33 +332,70 @@ impl<'s> Tree<'s> {
         text: &'t str,
         differs: &dyn Fn(Span) -> bool,
     ) -> Tree<'t> {
-        for node in &self.nodes {
+        for node in self.nodes.iter() {
             if node.content.kind_code() == PackedContent::OWNED
-                && let Some(scalar) = self.owned_scalars.get_mut(node.content.number() as usize)
+                && let Some(scalar) =
+                    self.owned_scalars.to_mut().get_mut(node.content.number() as usize)
                 && differs(Span { start: node.start, end: scalar.end })
             {
                 scalar.text = None;
             }
         }
         // Keys are scalars too.
-        for range in &mut self.ranges {
+        for range in self.ranges.to_mut() {
             range.key_bits = u32::MAX;
         }
+        self.move_to(text)
+    }
+
+    /// Returns the same nodes for another text. With an empty one, the tree borrows nothing.
+    pub(super) fn move_to(self, text: &str) -> Tree<'_> {
         Tree {
             text,
-            nodes: self.nodes,
-            items: self.items,
-            pairs: self.pairs,
-            ranges: self.ranges,
-            owned_scalars: self.owned_scalars,
-            aliases: self.aliases,
+            nodes: self.nodes.into_owned().into(),
+            items: self.items.into_owned().into(),
+            pairs: self.pairs.into_owned().into(),
+            ranges: self.ranges.into_owned().into(),
+            owned_scalars: self.owned_scalars.into_owned().into(),
+            aliases: self.aliases.into_owned().into(),
             root: self.root,
             json: self.json,
+            is_copy: self.is_copy,
             substitution: self.substitution,
             known_secrets: self.known_secrets,
             side_tables: self.side_tables,
             null_items: self.null_items,
         }
+    }
+
+    /// Returns a tree that borrows the nodes of this one. `text` is what they were parsed from.
+    pub(super) fn borrow_for(&'s self, text: &'s str) -> Self {
+        Self {
+            text,
+            nodes: Cow::Borrowed(&self.nodes),
+            items: Cow::Borrowed(&self.items),
+            pairs: Cow::Borrowed(&self.pairs),
+            ranges: Cow::Borrowed(&self.ranges),
+            owned_scalars: Cow::Borrowed(&self.owned_scalars),
+            aliases: Cow::Borrowed(&self.aliases),
+            root: self.root,
+            json: self.json,
+            is_copy: self.is_copy,
+            substitution: self.substitution,
+            known_secrets: self.known_secrets.clone(),
+            side_tables: self.side_tables.clone(),
+            null_items: OnceLock::new(),
+        }
+    }
+
+    /// The text that spans refer to.
+    pub(super) fn text(&self) -> &'s str {
+        self.text
+    }
+
+    /// Whether the text of a node says everything about it, which an alias or an edit would not.
+    pub(super) fn is_verbatim(&self) -> bool {
+        self.is_plain() && !self.is_copy
     }
 
     /// Whether the tree has no tags, anchors, merges or incomplete nodes.
@@ -370,23 +410,23 @@ impl<'s> Tree<'s> {
     }
 
     pub(super) fn side_tables_mut(&mut self) -> &mut SideTables {
-        self.side_tables.get_or_insert_default()
+        Arc::make_mut(self.side_tables.get_or_insert_default())
     }
 
     /// Releases spare capacity.
     pub(super) fn trim(&mut self) {
-        release_capacity(&mut self.nodes);
-        release_capacity(&mut self.items);
-        release_capacity(&mut self.pairs);
-        release_capacity(&mut self.ranges);
-        self.owned_scalars.shrink_to_fit();
-        self.aliases.shrink_to_fit();
+        release_capacity(self.nodes.to_mut());
+        release_capacity(self.items.to_mut());
+        release_capacity(self.pairs.to_mut());
+        release_capacity(self.ranges.to_mut());
+        self.owned_scalars.to_mut().shrink_to_fit();
+        self.aliases.to_mut().shrink_to_fit();
     }
 
     #[inline]
     fn push(&mut self, content: PackedContent, start: u32) -> NodeId {
         let id = self.next();
-        self.nodes.push(PackedNode { start, content });
+        self.nodes.to_mut().push(PackedNode { start, content });
         id
     }
 
@@ -425,7 +465,7 @@ impl<'s> Tree<'s> {
     #[cold]
     fn push_own(&mut self, style: Style, text: Option<Box<str>>, span: Span) -> NodeId {
         let end = span.end;
-        self.owned_scalars.push(OwnedScalar { style, text, end });
+        self.owned_scalars.to_mut().push(OwnedScalar { style, text, end });
         self.push(
             PackedContent::new(PackedContent::OWNED, next_index(&self.owned_scalars) - 1),
             span.start,
@@ -435,24 +475,24 @@ impl<'s> Tree<'s> {
     /// A collection whose children come later: see [`Tree::set_children`].
     pub(super) fn push_collection(&mut self, sequence: bool, span: Span) -> NodeId {
         let kind_code = if sequence { PackedContent::ITEMS } else { PackedContent::PAIRS };
-        self.ranges.push(ChildRange { end: span.end, ..ChildRange::default() });
+        self.ranges.to_mut().push(ChildRange { end: span.end, ..ChildRange::default() });
         self.push(PackedContent::new(kind_code, next_index(&self.ranges) - 1), span.start)
     }
 
     pub(super) fn push_alias(&mut self, target: Option<NodeId>, span: Span) -> NodeId {
         let end = span.end;
-        self.aliases.push(AliasData { target, end });
+        self.aliases.to_mut().push(AliasData { target, end });
         let number = next_index(&self.aliases) - 1;
         self.push(PackedContent::new(PackedContent::ALIAS, number), span.start)
     }
 
     /// Fills a collection: a mapping with keys and values in turn.
     pub(super) fn set_children(&mut self, id: NodeId, children: &[NodeId], span: Span) {
-        let Some(node) = self.nodes.get_mut(id.0 as usize) else {
+        let Some(node) = self.nodes.to_mut().get_mut(id.0 as usize) else {
             return;
         };
         node.start = span.start;
-        let Some(range) = self.ranges.get_mut(node.content.number() as usize) else {
+        let Some(range) = self.ranges.to_mut().get_mut(node.content.number() as usize) else {
             return;
         };
         range.end = span.end;
@@ -460,12 +500,12 @@ impl<'s> Tree<'s> {
             PackedContent::ITEMS => {
                 range.first = next_index(&self.items);
                 range.count = next_index(children);
-                self.items.extend_from_slice(children);
+                self.items.to_mut().extend_from_slice(children);
             }
             PackedContent::PAIRS => {
                 let (pairs, _) = children.as_chunks();
                 range.first = next_index(&self.pairs);
-                self.pairs.extend(pairs.iter().map(|&[key, value]| (key, value)));
+                self.pairs.to_mut().extend(pairs.iter().map(|&[key, value]| (key, value)));
                 range.count = next_index(&self.pairs) - range.first;
                 range.key_bits = 0;
                 for key in children.iter().step_by(2) {
@@ -480,14 +520,14 @@ impl<'s> Tree<'s> {
 
     /// Replaces the last node with a plain scalar at `span`.
     pub(super) fn cut_last(&mut self, span: Span) {
-        if self.nodes.pop().is_some() {
+        if self.nodes.to_mut().pop().is_some() {
             self.push_written(Style::Plain, span);
         }
     }
 
     /// Disconnects every alias from its target.
     pub(super) fn cut_aliases(&mut self) {
-        for alias in &mut self.aliases {
+        for alias in self.aliases.to_mut() {
             alias.target = None;
         }
     }

@@ -8,9 +8,7 @@ use super::causes::ProfileComparison;
 use super::risk::{PoolRegression, merge_risks};
 use super::risk_messages::describe_regression;
 use super::schedule::locate_updates;
-use super::{
-    AffectedPool, ProfileRevision, ProviderResults, ReferencingShoot, ShootRisk, ShootUpdate,
-};
+use super::{AffectedPool, ProfileRevision, ReferencingShoot, ShootRisk, ShootUpdate};
 use crate::analysis::forecast::{
     ForecastDifference, ForecastSubject, Forecaster, Harm, ImageArchitecture, Regression,
     UpdateChange, compare_forecasts, equivalence_key, find_update_changes, is_unaffected,
@@ -66,18 +64,11 @@ struct EditedShootOutcome<'a> {
 }
 
 impl<'f, 'c: 'f, 'a> ProfileForecasts<'f, 'c, 'a> {
-    pub(crate) fn new(
-        comparison: ProfileComparison<'c, 'a>,
-        shoots: usize,
-        provider: Option<&'f ProviderResults>,
-    ) -> Self {
+    pub(crate) fn new(comparison: ProfileComparison<'c, 'a>, shoots: usize) -> Self {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {
             comparison,
-            forecasters: Revisions::new(
-                old.forecaster(now).with_image_uses(provider.map(|caches| &caches.old)),
-                new.forecaster(now).with_image_uses(provider.map(|caches| &caches.new)),
-            ),
+            forecasters: Revisions::new(old.forecaster(now), new.forecaster(now)),
             shared: Memo::new(),
             shares_pools: shoots >= MIN_SHOOTS_TO_SHARE_POOLS,
         }

@@ -66,7 +66,7 @@ pub(crate) use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
 pub(crate) use selections::find_unchanged_selection;
-pub(crate) use shared::{ImageResults, ProviderResults, SharedResults};
+pub(crate) use shared::{ImageResults, SharedResults};
 pub(crate) use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
 pub(crate) use unknown_users::find_potential_risk;
@@ -462,7 +462,7 @@ pub(crate) fn profile_changes<'a>(
     repairs::mark_repairs(comparison, trust, &mut changes);
     let versions = new_versions::compare_new_versions(comparison, &mut changes);
     let ObjectImpact { risks, updates, mut releases, .. } =
-        pools::compare_pools(comparison, users, shared.provider, &mut changes);
+        pools::compare_pools(comparison, users, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend(machine_releases::compare_releases(comparison, machines, &changes));
     releases.extend(versions);

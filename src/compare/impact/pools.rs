@@ -22,8 +22,8 @@ use crate::compare::impact::unknown_users::add_forced_targets;
 use crate::compare::impact::updates::{PoolUpdate, add_update_changes};
 use crate::compare::impact::users::{AffectedPool, ReferencingShoot};
 use crate::compare::impact::{
-    Impact, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision,
-    ProviderResults, ShootRisk, ShootUpdate,
+    Impact, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision, ShootRisk,
+    ShootUpdate,
 };
 use crate::gardener::maintenance::{Cluster, MaintainedPool};
 use crate::gardener::shoot::{ProfileAvailability, default_shoot};
@@ -217,14 +217,13 @@ impl<'a> PoolIndex<'a> {
 pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
-    provider: Option<&ProviderResults>,
     impacts: &mut Vec<Impact<'a>>,
 ) -> ObjectImpact<'a> {
     if users.is_empty() {
         add_forced_targets(comparison, impacts);
         return ObjectImpact::default();
     }
-    let forecasts = ProfileForecasts::new(comparison, users.len(), provider);
+    let forecasts = ProfileForecasts::new(comparison, users.len());
     let mut index = PoolIndex::new(impacts);
     let mut regressions = Vec::new();
     let mut updates = Vec::new();

@@ -6,7 +6,7 @@ use super::maps::ComparedMaps;
 use super::revision::classify_capability_changes;
 use super::upgrade_paths::compare_image_paths;
 use super::{Impact, ProfileRevision};
-use crate::analysis::forecast::{ImageUseCache, ProfileEdits};
+use crate::analysis::forecast::ProfileEdits;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::InheritedArtifacts;
@@ -35,13 +35,9 @@ impl<'a> ImageResults<'a> {
     }
 }
 
-/// Searches in a `providerConfig`. Profiles that inherit it can use the same instance.
-pub(crate) type ProviderResults = Revisions<ImageUseCache>;
-
 /// Results that another comparison may already have computed.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct SharedResults<'c, 'a> {
     pub images: Option<&'c ImageResults<'a>>,
-    pub provider: Option<&'c ProviderResults>,
     pub artifacts: Option<&'c InheritedArtifacts>,
 }

@@ -15,6 +15,7 @@ use crate::compare::impact::{
     MissingUpgradePath, ProfileRevision,
 };
 use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
+use crate::gardener::matching::IndexedMachineType;
 
 /// The list, image (empty for Kubernetes) and version, and whether only in-place pools are affected.
 /// A dead end that only gets another reason is no change.
@@ -160,6 +161,7 @@ fn compare_dead_ends<'a>(
         Vec<ImpactCause>,
     > = HashMap::new();
     let positions = LazyCell::new(|| pair_machine_types(old, new));
+    let ranks = LazyCell::new(|| new.spec().machine_types.rank_by_name());
     let keeps_positions = LazyCell::new(|| has_same_machine_types(old, new));
     for key in keys {
         let (list, image, version, in_place) = *key;
@@ -204,8 +206,11 @@ fn compare_dead_ends<'a>(
             for DeadEndChange { dates, failures } in list_changes(dead_ends, failures) {
                 let by_fault = failures.into_iter().map(|(machine, fault)| (fault, machine));
                 for (fault, machines) in group_by_key(by_fault) {
-                    let names = machines.into_iter().flatten();
-                    let names = Vec::from_iter(names.map(|index| *new.machine_type(index).name));
+                    // Reports list the names in this order, and comparing them is slow.
+                    let mut machines = Vec::from_iter(machines.into_iter().flatten());
+                    machines.stable_sort_by_key(|index| ranks[*index]);
+                    let names =
+                        Vec::from_iter(machines.iter().map(|index| *new.machine_type(*index).name));
                     // Finding causes is expensive, so the first machine type represents the rest.
                     let causes = find_causes(names.iter().copied().min());
                     let kubernetes = kubernetes.clone();
@@ -241,14 +246,13 @@ fn pair_machine_types(
     new: &ProfileRevision<'_>,
 ) -> Revisions<Vec<Revisions<Option<usize>>>> {
     let matchers = Revisions::new(old.matcher, new.matcher);
-    let locate = |name: &str| {
+    let locate = |(position, machine): (usize, &IndexedMachineType<'_, '_>)| {
         matchers.map(|matcher| {
-            matcher.find_machine(name).filter(|index| matcher.machines()[*index].is_usable())
+            let found = matcher.find_machine_near(position, *machine.machine_type.name);
+            found.filter(|index| matcher.machines()[*index].is_usable())
         })
     };
-    matchers.map(|matcher| {
-        matcher.machines().iter().map(|machine| locate(*machine.machine_type.name)).collect()
-    })
+    matchers.map(|matcher| matcher.machines().iter().enumerate().map(locate).collect())
 }
 
 /// The images whose upgrade paths may differ. Computing those is expensive.

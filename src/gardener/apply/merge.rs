@@ -83,7 +83,9 @@ fn lacks_patch_strategy<'t>(previous: Cursor<'t>, manifest: Cursor<'t>) -> bool 
     };
     any_field(manifest, &|name, value| {
         let previous = previous.field(name);
-        if is_opaque(name) || name == "capabilities" {
+        if previous.has_same_text(value) {
+            false
+        } else if is_opaque(name) || name == "capabilities" {
             any_field(value, &|name, value| {
                 let previous = previous.field(name);
                 previous.value() == value.value() && !previous.same_as(value)
@@ -136,7 +138,7 @@ impl ThreeWayMerge {
         path: &Path<'_>,
         merges_lists: bool,
     ) {
-        if manifest.value() != NodeValue::Mapping {
+        if manifest.value() != NodeValue::Mapping || stored.has_same_text(manifest) {
             return;
         }
         let fields = |object: Cursor<'t>| object.map(|name, value| (*name, value)).value;
@@ -172,7 +174,7 @@ impl ThreeWayMerge {
         key: &'static str,
         path: &Path<'_>,
     ) {
-        if manifest.value() != NodeValue::Sequence {
+        if manifest.value() != NodeValue::Sequence || stored.has_same_text(manifest) {
             return;
         }
         let wanted = entries_by_key(manifest, key);

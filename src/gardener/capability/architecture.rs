@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
 use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
+use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
 
 /// Returns the architecture of a machine type: the `architecture` capability if it has exactly one
 /// value after defaulting, otherwise the legacy field.
@@ -78,4 +78,10 @@ fn distinct_names<'a, 't: 'a>(
     values: impl IntoIterator<Item = &'a Spanned<&'t str>>,
 ) -> Vec<&'t str> {
     distinct_spanned(values).into_iter().map(|value| value.value).collect()
+}
+
+/// Whether a flavor of a version lists more than one architecture, which the API server rejects.
+pub(crate) fn has_several_in_flavor(version: &MachineImageVersion<'_>) -> bool {
+    let mut flavors = version.capability_flavors.iter();
+    flavors.any(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE).len() > 1)
 }

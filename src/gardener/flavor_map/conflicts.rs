@@ -159,7 +159,7 @@ impl<'t> FlavorMap<'_, 't> {
             capabilities: capabilities
                 .chain(artifact.map(|artifact| &artifact.capabilities))
                 .collect(),
-            shared_names: self.catalog.map(Catalog::shared_names),
+            config: self.catalog.and_then(Catalog::global_config),
         }
     }
 

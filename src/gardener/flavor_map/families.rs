@@ -204,7 +204,7 @@ impl<'t> MachineResult<'t> {
         version: &IndexedImageVersion<'_, 't>,
     ) -> Self {
         let layout = matcher.layout();
-        let image = if *row != machine.row && !version.flavors.is_empty() {
+        let image = if *row != *machine.row && !version.flavors.is_empty() {
             let selection = choose_flavor(layout, row, &version.flavors);
             let architecture =
                 if selection == SelectionOutcome::Nothing { None } else { machine.architecture };

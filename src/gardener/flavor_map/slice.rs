@@ -151,15 +151,14 @@ impl<'m, 't> VersionSlice<'m, 't> {
         let mut is_incompatible = false;
         for group in groups {
             let has_flavors = !group.rows().is_empty();
-            let has_all_flavors = has_flavors && group.rows() == self.version.flavors;
-            let selection = if has_all_flavors
-                && *row == machine.row
-                && !self.matcher.vocabulary().is_empty()
-            {
-                preferred.clone()
-            } else {
-                self.candidates.select_flavor(group, row)
-            };
+            let has_all_flavors = has_flavors && *group.rows() == *self.version.flavors;
+            let selection =
+                if has_all_flavors && *row == *machine.row && !self.matcher.vocabulary().is_empty()
+                {
+                    preferred.clone()
+                } else {
+                    self.candidates.select_flavor(group, row)
+                };
             is_incompatible |= has_flavors && selection == SelectionOutcome::Nothing;
             selections.push(selection);
         }

@@ -193,7 +193,7 @@ pub(crate) fn compare_with_predecessor<'t>(
     version: &IndexedImageVersion<'_, 't>,
 ) -> Vec<(FlavorTransition, Vec<MachineClassId>)> {
     let pairing = FlavorPairing::new(matcher, predecessor, version, &[]);
-    if pairing.rows == version.flavors && predecessor.architectures == version.architectures {
+    if pairing.rows == *version.flavors && predecessor.architectures == version.architectures {
         return Vec::new();
     }
     let comparison = VersionComparison { matcher, predecessor, version, pairing };

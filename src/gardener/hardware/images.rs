@@ -21,7 +21,8 @@ use crate::base::model::cloudprofile::{Capabilities, CloudProfile, MachineImageV
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::shared_names::SharedNames;
+use crate::gardener::provider::config::ProviderImages;
+use crate::gardener::provider::lookup::shared_names::list_shared_names;
 
 /// What shows a property of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,7 +60,8 @@ pub(crate) struct ImageDescription<'d> {
     pub references: Vec<&'d str>,
     /// The capabilities of the flavor. The first map that has a capability counts.
     pub capabilities: Vec<&'d Capabilities<'d>>,
-    pub shared_names: Option<&'d SharedNames>,
+    /// The `providerConfig`, in which other versions may have the same references.
+    pub config: Option<&'d ProviderImages<'d>>,
 }
 
 /// Reads the facts about the images of one profile.
@@ -179,9 +181,9 @@ impl ImageIndex {
             return None;
         }
         let names = list_words([image.image, image.version]);
-        let shared = image
-            .shared_names
-            .map(|shared| shared.list(image.image, image.version, &image.references));
+        let shared = image.config.map(|config| {
+            list_shared_names(config, (image.image, image.version), &image.references)
+        });
         let shared = list_words(shared.into_iter().flatten());
         if shared.iter().any(|word| row.read_keyword(&self.provider, word).is_some()) {
             let named = self.find_named_value(row, &[names, shared].concat())?;

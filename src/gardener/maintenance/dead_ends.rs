@@ -270,7 +270,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             kinds
                 .entry((machine.architecture, compatible.collect()))
                 .or_default()
-                .extend(class.indices);
+                .extend_from_slice(&class.indices);
         }
         for members in kinds.values_mut() {
             members.sort_unstable();

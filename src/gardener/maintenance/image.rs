@@ -196,7 +196,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let listed = &self.matcher.versions()[index];
         let version = listed.version;
         if !listed.architectures.contains(&pool.architecture) {
-            return Some(ImageFilter::Architecture(listed.architectures.clone()));
+            return Some(ImageFilter::Architecture(listed.architectures.to_vec()));
         }
         if !self.matcher.vocabulary().is_empty()
             && !self.matcher.answer_for(machine, listed, pool.demand).compatible

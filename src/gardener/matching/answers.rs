@@ -214,7 +214,7 @@ pub fn ask<'m, 'a, 't>(
             describe_machine(matcher, origins, request, index)
         })
         .into_iter()
-        .map(|class| evaluate_group(matcher, class.indices, (&versions, &active), request))
+        .map(|class| evaluate_group(matcher, class.indices.to_vec(), (&versions, &active), request))
         .collect();
     MatchResults { asked: request.asked, now: request.now, machines }
 }
@@ -332,7 +332,7 @@ fn group_image_versions<'a, 't>(
     let classes = matcher.classify_versions(versions.iter().copied(), |index| {
         describe_version(matcher, origins, index)
     });
-    let groups: Vec<Vec<usize>> = classes.into_iter().map(|class| class.indices).collect();
+    let groups: Vec<Vec<usize>> = classes.into_iter().map(|class| class.indices.to_vec()).collect();
     let group_indices: BTreeMap<usize, usize> = groups
         .iter()
         .enumerate()

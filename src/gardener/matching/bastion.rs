@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::gardener::matching::{IndexedMachineType, Matcher, PairVerdict};
@@ -253,14 +254,10 @@ pub(crate) fn machine_exclusions(
     architectures: &BTreeSet<&str>,
 ) -> Vec<Option<MachineExclusion>> {
     let mut best: Option<(usize, i128)> = None;
-    // Converting a quantity is slow, and thousands of machine types have a few dozen sizes.
-    let mut counts = foldhash::HashMap::default();
     let mut exclusions: Vec<Option<MachineExclusion>> = Vec::with_capacity(machines.len());
     for (index, machine) in machines.iter().enumerate() {
         let cpu = machine.machine_type.cpu.as_ref();
-        let cpus = cpu.map_or(0, |cpu| {
-            *counts.entry(cpu.canonical()).or_insert_with(|| cpu.whole_units().unwrap_or_default())
-        });
+        let cpus = cpu.and_then(Quantity::whole_units).unwrap_or_default();
         let exclusion = match (machine.architecture, best) {
             _ if !machine.is_usable() => Some(MachineExclusion::Unusable),
             (None, _) => Some(MachineExclusion::NoArchitecture),

@@ -1,8 +1,12 @@
 //! Groups machine types and image versions that have the same results, so that a command needs to
 //! look at only one member of each group.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use super::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::base::grouping::group_by_key;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
 use crate::gardener::capability::CapabilityRow;
 
 /// Identifies the machine types of one matcher that have equal effective capabilities.
@@ -20,8 +24,8 @@ impl MachineClassId {
     }
 }
 
-/// The positions of some machine types, by class.
-pub(super) type ClassMembers = Vec<Vec<usize>>;
+/// The positions of some machine types or versions, by class.
+pub(super) type ClassMembers = Vec<Arc<[usize]>>;
 
 /// The members of a class.
 pub(crate) struct Class<'m, T, Id> {
@@ -29,7 +33,7 @@ pub(crate) struct Class<'m, T, Id> {
     pub id: Id,
     pub first: &'m T,
     /// The members, as indices into the matcher's list. Never empty.
-    pub indices: Vec<usize>,
+    pub indices: Arc<[usize]>,
     entries: &'m [T],
 }
 
@@ -71,19 +75,19 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the classes of all machine types, ordered by ID.
     pub(crate) fn list_machine_classes(&self) -> Vec<MachineClass<'_, 't>> {
-        self.build_classes(self.list_members(|_| true))
+        self.build_classes(&self.list_members(|_| true))
     }
 
     /// Returns the classes of the machine types that new worker pools can use, ordered by ID.
     pub(crate) fn list_usable_classes(&self) -> Vec<MachineClass<'_, 't>> {
         let list = || self.list_members(IndexedMachineType::is_usable);
-        self.build_classes(self.usable_members.get_or_init(list).clone())
+        self.build_classes(self.usable_members.get_or_init(list))
     }
 
     /// Returns the classes of the other machine types, ordered by ID.
     pub(crate) fn list_unusable_classes(&self) -> Vec<MachineClass<'_, 't>> {
         let list = || self.list_members(|machine| !machine.is_usable());
-        self.build_classes(self.unusable_members.get_or_init(list).clone())
+        self.build_classes(self.unusable_members.get_or_init(list))
     }
 
     fn list_members(&self, filter: fn(&IndexedMachineType<'a, 't>) -> bool) -> ClassMembers {
@@ -93,21 +97,45 @@ impl<'a, 't> Matcher<'a, 't> {
                 members[machine.class.0].push(index);
             }
         }
-        members
+        members.into_iter().map(Arc::from).collect()
     }
 
     /// Leaves out the classes without members.
-    fn build_classes(&self, members: ClassMembers) -> Vec<MachineClass<'_, 't>> {
+    fn build_classes(&self, members: &ClassMembers) -> Vec<MachineClass<'_, 't>> {
         let machines = self.machines();
         let classes = self.machine_class_ids().zip(members).filter_map(|(id, indices)| {
-            Some(Class { id, first: &machines[*indices.first()?], indices, entries: machines })
+            Some(Class {
+                id,
+                first: &machines[*indices.first()?],
+                indices: Arc::clone(indices),
+                entries: machines,
+            })
+        });
+        classes.collect()
+    }
+
+    /// Returns the classes of the versions that have not expired, ordered by ID.
+    pub(crate) fn list_unexpired_classes(&self, now: Time) -> Vec<VersionClass<'_, 't>> {
+        let versions = self.versions();
+        let members = self.unexpired_members.get_or_compute(now, || {
+            let mut members = vec![Vec::new(); self.version_classes()];
+            for (index, version) in versions.iter().enumerate() {
+                if self.current(index, now) != Classification::Expired {
+                    members[version.class.0].push(index);
+                }
+            }
+            members.into_iter().map(Arc::from).collect()
+        });
+        let classes = members.into_iter().filter_map(|indices| {
+            let first = &versions[*indices.first()?];
+            Some(Class { id: first.class, first, indices, entries: versions })
         });
         classes.collect()
     }
 
     /// Returns the flavors of one version of each class.
     pub(crate) fn list_distinct_flavors(&self) -> impl Iterator<Item = &CapabilityRow<'t>> {
-        self.version_classes.iter().flat_map(|index| &self.versions[*index].flavors)
+        self.version_classes.iter().flat_map(|index| self.versions[*index].flavors.iter())
     }
 
     pub(crate) fn machine_class_ids(&self) -> impl Iterator<Item = MachineClassId> + use<> {
@@ -144,14 +172,28 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 }
 
-fn classify<T, Id: Ord, K: Ord>(
+fn classify<T, Id: Copy + Ord, K: Ord>(
     entries: &[T],
     indices: impl IntoIterator<Item = usize>,
     mut key: impl FnMut(usize) -> (Id, K),
 ) -> Vec<Class<'_, T, Id>> {
-    let groups = group_by_key(indices.into_iter().map(|index| (key(index), index)));
+    // There are few classes, so looking each entry up is faster than sorting them all.
+    let mut numbers = BTreeMap::new();
+    let mut groups: Vec<(Id, Vec<usize>)> = Vec::new();
+    for index in indices {
+        let number = *numbers.entry(key(index)).or_insert_with_key(|(id, _)| {
+            groups.push((*id, Vec::new()));
+            groups.len() - 1
+        });
+        groups[number].1.push(index);
+    }
     groups
         .into_iter()
-        .map(|((id, _), indices)| Class { id, first: &entries[indices[0]], indices, entries })
+        .map(|(id, indices)| Class {
+            id,
+            first: &entries[indices[0]],
+            indices: indices.into(),
+            entries,
+        })
         .collect()
 }

@@ -112,7 +112,7 @@ impl<'a, 't> ValueOrigins<'a, 't> {
                 written.is_some_and(|written| !written.architectures.is_empty()),
             );
             return vec![vec![CapabilityValues {
-                values: version.architectures.clone(),
+                values: version.architectures.to_vec(),
                 origin,
                 span,
             }]];

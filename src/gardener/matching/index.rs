@@ -7,6 +7,7 @@ use super::{
     IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, VersionClassId,
     count_occurrence, empty_cache,
 };
+use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion};
 use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
 use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary, architecture};
@@ -29,6 +30,7 @@ impl<'a, 't> Matcher<'a, 't> {
             machine_classes,
             usable_members: OnceLock::new(),
             unusable_members: OnceLock::new(),
+            unexpired_members: Memo::new(),
             version_classes,
             results: answers,
             worker_results: Vec::new(),
@@ -68,7 +70,7 @@ fn index_machine_types<'a, 't>(
         machines.push(IndexedMachineType {
             machine_type,
             nth,
-            row,
+            row: row.into(),
             architecture,
             class,
             is_usable,
@@ -102,8 +104,12 @@ fn index_versions<'a, 't>(
             }
             let flavors = encode_flavors(version, vocabulary, layout);
             let architectures = architecture::list_for_version(version, vocabulary);
-            let key =
-                (flavors.clone(), architectures.clone(), implies_update_type(vocabulary, version));
+            let key = (
+                flavors.clone(),
+                architectures.clone(),
+                implies_update_type(vocabulary, version),
+                architecture::has_several_in_flavor(version),
+            );
             let class = *classes.entry(key).or_insert_with(|| {
                 representatives.push(versions.len());
                 VersionClassId(representatives.len() - 1)
@@ -114,8 +120,8 @@ fn index_versions<'a, 't>(
                 version,
                 version_index,
                 nth,
-                flavors,
-                architectures,
+                flavors: flavors.into(),
+                architectures: architectures.into(),
                 class,
             });
         }

@@ -17,12 +17,14 @@ mod regions;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use crate::base::config::Preview;
+use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
+use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::gardener::capability::worker::complete_flavor;
 use crate::gardener::capability::{
@@ -71,6 +73,8 @@ pub struct Matcher<'a, 't> {
     /// Many rules ask for these.
     usable_members: OnceLock<classes::ClassMembers>,
     unusable_members: OnceLock<classes::ClassMembers>,
+    /// By the time at which they are not expired.
+    unexpired_members: Memo<Time, classes::ClassMembers>,
     /// One representative of each version class, as an index into `versions`.
     version_classes: Vec<usize>,
     /// Match results by version class, then machine type class. Computed lazily, because a run may
@@ -93,7 +97,7 @@ pub struct IndexedMachineType<'a, 't> {
     /// The 1-based occurrence number among machine types with this name.
     pub nth: usize,
     /// Its capabilities after defaulting.
-    pub row: CapabilityRow<'t>,
+    pub row: Arc<CapabilityRow<'t>>,
     /// The architecture, if it can be determined.
     pub architecture: Option<&'t str>,
     /// The equivalence class. Machine types in one class have identical match results.
@@ -123,9 +127,9 @@ pub struct IndexedImageVersion<'a, 't> {
     /// The 1-based occurrence number among entries with this image name and version.
     pub nth: usize,
     /// Its flavors after defaulting.
-    pub flavors: Vec<CapabilityRow<'t>>,
+    pub flavors: Arc<[CapabilityRow<'t>]>,
     /// The architectures that the version supports.
-    pub architectures: Vec<&'t str>,
+    pub architectures: Arc<[&'t str]>,
     /// The equivalence class. Versions in one class have the same flavors in the same order, or the
     /// same architectures in the legacy format.
     pub class: VersionClassId,
@@ -224,7 +228,7 @@ impl<'a, 't> Matcher<'a, 't> {
         if let Some(demand) = demand {
             let required = self.layout.machine_row(&demand.capabilities());
             for machine in &mut self.machines {
-                machine.row = machine.row.common(&required);
+                machine.row = machine.row.common(&required).into();
             }
             self.results = empty_cache(self.version_classes.len());
             self.demand = Some(demand);
@@ -279,6 +283,17 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Returns the position of the first machine type with a name.
     pub(crate) fn find_machine(&self, name: &str) -> Option<usize> {
         self.profile.machine_types.position(name)
+    }
+
+    /// Like [`Self::find_machine`], but faster if the machine type is at `position`, as most are in
+    /// another revision.
+    pub(crate) fn find_machine_near(&self, position: usize, name: &str) -> Option<usize> {
+        match self.machines.get(position) {
+            Some(machine) if machine.nth == 1 && *machine.machine_type.name == name => {
+                Some(position)
+            }
+            _ => self.find_machine(name),
+        }
     }
 
     /// Returns the image versions in profile order.
@@ -437,7 +452,7 @@ impl<'a, 't> Matcher<'a, 't> {
             flavors.push(self.describe_clashes(&clashes, machine, &defaults, demand));
         } else {
             let written = &version.version.capability_flavors;
-            for (flavor, flavor_row) in written.iter().zip(&version.flavors) {
+            for (flavor, flavor_row) in written.iter().zip(version.flavors.iter()) {
                 let clashes = self.layout.clashes(&[row, flavor_row]);
                 flavors.push(self.describe_clashes(
                     &clashes,
@@ -535,7 +550,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 span: written.span,
             },
             flavor: CapabilityValues {
-                values: version.architectures.clone(),
+                values: version.architectures.to_vec(),
                 origin: ValuesOrigin::Written,
                 span: version.version.architectures.span,
             },

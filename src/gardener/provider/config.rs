@@ -1,11 +1,11 @@
 //! The `providerConfig` image model shared by all extensions: images, versions in either format,
 //! flavors and region mappings. Parsing here is lenient; `part` implements strict decoding.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{self, Capabilities};
 use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::shared_list::{Named, SharedList};
+use crate::base::model::shared_list::{Named, Referencing, SharedList};
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -156,6 +156,19 @@ impl<'t> ProviderImages<'t> {
         })
     }
 
+    /// Lists the version entries that have any of some image references, each with its image.
+    pub(crate) fn find_referencing(
+        &self,
+        references: &BTreeSet<&str>,
+    ) -> Vec<(&ProviderImage<'t>, &ProviderVersion<'t>)> {
+        let mut entries = Vec::new();
+        for image in self.images.iter() {
+            let versions = image.versions.find_referencing(references);
+            entries.extend(versions.into_iter().map(|(_, version)| (image, version)));
+        }
+        entries
+    }
+
     pub(super) fn versions_mut(&mut self) -> impl Iterator<Item = &mut ProviderVersion<'t>> {
         self.images.value.iter_mut().flat_map(|image| image.versions.value.to_mut())
     }
@@ -164,6 +177,14 @@ impl<'t> ProviderImages<'t> {
 impl Named for ProviderVersion<'_> {
     fn name(&self) -> &str {
         self.version.value
+    }
+}
+
+impl Referencing for ProviderVersion<'_> {
+    fn list_references(&self) -> impl Iterator<Item = &str> {
+        let of_flavors = self.flavors.iter().flat_map(|flavor| &flavor.references);
+        let global = self.references.iter().chain(of_flavors).map(|reference| *reference.value);
+        global.chain(self.mappings().map(|mapping| *mapping.reference))
     }
 }
 

@@ -2,13 +2,13 @@
 //! (`docs/gardener/providers/README.md#merging`). The webhook's output order is random; here,
 //! parent entries come first.
 
-use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
+use foldhash::{HashMap, HashSet};
 use serde_json::{Map, Value as Json};
 
+use crate::base::grouping::group_by_key;
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
-use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::merge::{array_or_null, keep_last_duplicates, replace_by_name};
 use crate::gardener::provider::Provider;
@@ -90,23 +90,31 @@ pub(crate) fn lost_entries<'c, 't>(
     merged: &'c ProviderImages<'t>,
     section: &'c ProviderConfigSection<'t>,
 ) -> Vec<LostEntry<'c, 't>> {
-    let mut merged_spans: HashSet<(&str, Span)> = HashSet::new();
-    let mut merged_versions = HashMap::new();
-    for (_, image, version) in merged.entries() {
-        merged_spans.insert((*image.name, version.at));
-        merged_versions.insert((*image.name, *version.version), version);
-    }
+    // A merge has each image once, unless the provider merges nothing.
+    let images = group_by_key(merged.images.iter().map(|image| (*image.name, image)));
+    let images: HashMap<&str, Vec<&ProviderImage<'t>>> = images.into_iter().collect();
     let schema_type = provider.config.and_then(|config| config.at(&["machineImages", "versions"]));
     let content =
         |version: &ProviderVersion<'t>| encode_object(section, version.node, schema_type?);
     let mut lost = Vec::new();
-    for (position, image, version) in section.config.entries() {
-        let kept = merged_versions.get(&(*image.name, *version.version)).copied();
-        let replaces = |kept: &ProviderVersion<'t>| {
-            kept.at.is_elsewhere() != version.at.is_elsewhere() || content(kept) == content(version)
-        };
-        if !merged_spans.contains(&(*image.name, version.at)) && !kept.is_some_and(replaces) {
-            lost.push(LostEntry { position, image, version, kept });
+    for (image_index, image) in section.config.images.iter().enumerate() {
+        let namesakes = images.get(*image.name).map_or(&[][..], Vec::as_slice);
+        for (index, version) in image.versions.iter().enumerate() {
+            let is_same = |kept: &ProviderVersion<'t>| kept.at == version.at;
+            // The parent's entries usually keep their positions.
+            if namesakes.iter().any(|kept| kept.versions.get(index).is_some_and(is_same)) {
+                continue;
+            }
+            let entries =
+                namesakes.iter().flat_map(|kept| kept.versions.find_all(*version.version));
+            let kept = entries.clone().last();
+            let replaces = |kept: &ProviderVersion<'t>| {
+                kept.at.is_elsewhere() != version.at.is_elsewhere()
+                    || content(kept) == content(version)
+            };
+            if !entries.clone().any(is_same) && !kept.is_some_and(replaces) {
+                lost.push(LostEntry { position: (image_index, index), image, version, kept });
+            }
         }
     }
     lost

@@ -10,6 +10,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
 use crate::base::source::Place;
 use crate::linter::rules::Rule;
+use crate::linter::rules::RuleRole;
 use crate::linter::rules::provider::already_in_parent;
 use crate::linter::rules::shoot::{unknown_image_version, unknown_kubernetes_version};
 
@@ -26,18 +27,38 @@ fn can_reject(origin: Origin) -> bool {
     )
 }
 
+/// Whether a rule describes a change, or says what could not be checked.
+pub(crate) fn describes_request(role: RuleRole) -> bool {
+    matches!(
+        role,
+        RuleRole::Change | RuleRole::Dropped | RuleRole::Withdrawal | RuleRole::Unchecked
+    )
+}
+
 /// Which findings the caller of a validation reads.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
     AllFindings,
+    /// Also those errors that cpcap reports although the API server accepts the object.
+    Errors,
     /// Only the rejections, including those that an unreadable value elsewhere in the object could cause.
     Rejections,
+    /// The rejections of a request, and the findings that describe it.
+    Request,
+    /// The entries of a parent that a NamespacedCloudProfile shadows.
+    Shadows,
 }
 
 impl Purpose {
     /// Whether a rule for profiles has to run.
     pub(super) fn needs(self, rule: &Rule) -> bool {
-        self == Self::AllFindings || can_reject(rule.origin)
+        match self {
+            Self::AllFindings => true,
+            Self::Errors => rule.severity == Severity::Error || Self::Request.needs(rule),
+            Self::Rejections => can_reject(rule.origin),
+            Self::Request => can_reject(rule.origin) || rule.role().is_some_and(describes_request),
+            Self::Shadows => rule.role() == Some(RuleRole::Shadow),
+        }
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::causes::{
     Relint, Unfiltered, drop_fixes_of_consequences, link_by_rule_pairs, link_consequences,
 };
+use super::decisions::Purpose;
 use super::fix_evidence::decide_fixes;
 use super::indentation::explain_indentation;
 use super::inputs::report_input_mistakes;
@@ -27,6 +28,7 @@ pub(super) struct Pipeline<'p, 'a> {
     pub projects: &'p ProjectFacts<'p>,
     pub decisions: Option<DecisionLookup<'p>>,
     pub settings: &'p Settings,
+    pub purpose: Purpose,
     pub progress: Option<&'p dyn Fn(usize, usize)>,
     /// Replaces the rejections of the rules with those of a simulated apply.
     pub revise: &'p dyn Fn(&mut Vec<Finding>),
@@ -83,10 +85,17 @@ impl Pipeline<'_, '_> {
 
     /// Validates the objects, which is all that a trial repeats.
     pub(super) fn run_rules(&self) -> BatchResult {
-        let Self { snapshot, old, pairs, projects, decisions, settings, progress, revise } = *self;
-        let mut result =
-            check_snapshot(snapshot, old, pairs, projects, decisions, settings, progress);
-        revise(&mut result.findings);
+        let Self { snapshot, old, pairs, projects, decisions, settings, purpose, .. } = *self;
+        let mut result = check_snapshot(
+            snapshot,
+            old,
+            pairs,
+            projects,
+            decisions,
+            (settings, purpose),
+            self.progress,
+        );
+        (self.revise)(&mut result.findings);
         result
     }
 }

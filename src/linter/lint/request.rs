@@ -16,6 +16,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
+use crate::linter::lint::decisions::Purpose;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::rules::design::catalog_mismatch;
 use crate::linter::rules::schema::unknown_group;
@@ -44,6 +45,7 @@ pub(crate) struct LintRequest<'a> {
     pub progress: Option<&'a dyn Fn(usize, usize)>,
     /// Whether to find the consequences of each mistake, which takes further runs if there is one.
     pub traces_causes: bool,
+    pub purpose: Purpose,
     /// The budget of the command, if it has several runs.
     pub budget: Option<&'a SearchBudget>,
 }
@@ -81,6 +83,7 @@ impl<'a> LintRequest<'a> {
             coverage: None,
             progress: None,
             traces_causes: false,
+            purpose: Purpose::AllFindings,
             budget: None,
         }
     }
@@ -88,6 +91,14 @@ impl<'a> LintRequest<'a> {
     /// Makes the run find the consequences of each mistake.
     pub(crate) fn tracing_causes(self) -> Self {
         Self { traces_causes: true, ..self }
+    }
+
+    /// Lets the run leave out the rules that report no errors.
+    pub(crate) fn for_errors(self) -> Self {
+        if self.settings.choice.has_raised_errors() {
+            return self;
+        }
+        Self { purpose: Purpose::Errors, ..self }
     }
 
     /// Validates the objects that also appear in `old` as updates.
@@ -224,6 +235,7 @@ impl<'a> LintRequest<'a> {
             projects,
             decisions,
             settings,
+            purpose: self.purpose,
             progress,
             revise: &|findings| revise(self, &update, findings),
         })
@@ -283,6 +295,7 @@ pub(crate) fn lint_snapshot(
         projects: &ProjectFacts::new(&[snapshot.input, snapshot.context]),
         decisions: None,
         settings,
+        purpose: Purpose::AllFindings,
         progress: None,
         revise: &|_| {},
     };

@@ -11,7 +11,7 @@ use crate::linter::suppress::anchor_findings;
 use super::{LintOutcome, LintRequest};
 
 /// Lints `new` as an update of the `files` that `is_replaced` selects, with the others as context.
-/// Sets the findings' anchors.
+/// Sets the findings' anchors. Only the errors are complete.
 pub(crate) fn lint_as_update(
     sources: &Sources,
     files: &[ParsedFile<'_>],
@@ -22,7 +22,8 @@ pub(crate) fn lint_as_update(
     let settings = Settings { operation: Operation::Update, silences: false, ..settings.clone() };
     let (old, others): (Vec<&ParsedFile<'_>>, Vec<&ParsedFile<'_>>) =
         files.iter().partition(|file| is_replaced(file.file));
-    let mut outcome = LintRequest::new(sources, new, &others, &settings).updating(&old).run();
+    let request = LintRequest::new(sources, new, &others, &settings).updating(&old);
+    let mut outcome = request.for_errors().run();
     let files = new.iter().chain(&others).chain(&old);
     anchor_findings(&mut outcome.findings, files.copied());
     outcome

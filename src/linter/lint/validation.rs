@@ -29,7 +29,8 @@ use crate::linter::rules::{self};
 /// The number of objects that a thread validates per batch.
 pub(super) const BATCH_SIZE: usize = 64;
 
-/// Returns all findings about the input of a snapshot, regardless of rule selection and suppressions.
+/// Returns the findings about the requests in the input of a snapshot, regardless of rule selection
+/// and suppressions. Advice about profiles is left out.
 pub(crate) fn validate_objects<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
@@ -37,7 +38,8 @@ pub(crate) fn validate_objects<'a>(
     projects: &ProjectFacts<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
-    check_snapshot(snapshot, stored, pairs, projects, None, settings, None).findings
+    check_snapshot(snapshot, stored, pairs, projects, None, (settings, Purpose::Request), None)
+        .findings
 }
 
 pub(super) fn check_snapshot<'a>(
@@ -46,7 +48,7 @@ pub(super) fn check_snapshot<'a>(
     pairs: &StoredObjects<'a>,
     projects: &ProjectFacts<'_>,
     decisions: Option<DecisionLookup<'_>>,
-    settings: &Settings,
+    (settings, purpose): (&Settings, Purpose),
     progress: Option<&dyn Fn(usize, usize)>,
 ) -> BatchResult {
     let landscape = snapshot.input;
@@ -80,6 +82,7 @@ pub(super) fn check_snapshot<'a>(
         patches,
         decisions,
         hides_stored: stored.hides_objects,
+        purpose,
         settings,
         creation_settings: creation_settings.as_ref().unwrap_or(settings),
     };
@@ -117,6 +120,7 @@ struct ObjectLinter<'r, 'a> {
     patches: &'r ShootPatches<'r>,
     decisions: Option<DecisionLookup<'r>>,
     hides_stored: bool,
+    purpose: Purpose,
     settings: &'r Settings,
     creation_settings: &'r Settings,
 }
@@ -153,7 +157,7 @@ impl<'a> ObjectLinter<'_, 'a> {
                 shoots,
             }),
             hides_stored: self.hides_stored,
-            purpose: Purpose::AllFindings,
+            purpose: self.purpose,
             settings: self.settings,
             creation_settings: self.creation_settings,
         };

@@ -40,7 +40,7 @@ impl Rule {
         matches!(self.verdict, DiagnosticKind::Gap(_))
     }
 
-    pub(super) fn role(&self) -> Option<RuleRole> {
+    pub(crate) fn role(&self) -> Option<RuleRole> {
         use CoverageGap::{MissingProfile, UnknownStoredState};
         match self.verdict {
             DiagnosticKind::Gap(MissingProfile | UnknownStoredState) => Some(RuleRole::Unchecked),

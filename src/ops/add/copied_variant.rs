@@ -91,7 +91,7 @@ impl<'a> CopiedVariant<'a> {
             architecture: Some(builds.first()?.facts.architecture),
             references: references.to_vec(),
             capabilities: Vec::new(),
-            shared_names: None,
+            config: None,
         });
         let fact = facts.iter().find(|fact| fact.property == Property::Generation)?;
         GENERATION.normalize(fact.values.first()?)

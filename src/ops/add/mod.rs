@@ -143,6 +143,7 @@ pub(crate) struct AddOptions<'a> {
     pub deprecate_previous: bool,
     /// The expiration date for the deprecated versions.
     pub expiration: Option<Time>,
+    /// If set, the edit of this one profile is compared with the input, and assessed by this policy.
     pub policy: Option<LandscapePolicy<'a>>,
 }
 
@@ -265,7 +266,7 @@ pub(crate) fn add_version<T>(
     request: AddRequest<'_>,
     options: AddOptions<'_>,
     settings: &Settings,
-    report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
+    report: impl FnOnce(&Addition<'_>, RelatedChanges, Option<&Assessment<'_>>) -> T,
 ) -> Result<T, AddError> {
     let sources = inputs.sources;
     let entry = request.entry;
@@ -324,7 +325,7 @@ fn copy_version<'a, T>(
     inputs: EditInputs<'_>,
     files: &[ParsedFile<'_>],
     snapshot: &Snapshot<'a>,
-    report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
+    report: impl FnOnce(&Addition<'_>, RelatedChanges, Option<&Assessment<'_>>) -> T,
 ) -> Result<T, AddError> {
     let item = new.item;
     let request = new.request;
@@ -422,7 +423,9 @@ fn copy_version<'a, T>(
     };
     let span = version.version.span;
     let mut storage = AssessmentStorage::default();
-    let assessment = edited.assess(inputs.inputs, options.policy, settings, &mut storage);
+    let assessment = options
+        .policy
+        .map(|policy| edited.assess(inputs.inputs, Some(policy), settings, &mut storage));
     let addition = Addition {
         sources: &edited.sources,
         profile: item,
@@ -439,7 +442,7 @@ fn copy_version<'a, T>(
         errors: &edited.describe_errors(&errors),
         preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
     };
-    Ok(report(&addition, related, &assessment))
+    Ok(report(&addition, related, assessment.as_ref()))
 }
 
 /// Describes the flavors of the new version in the `edited` copies of `files`.

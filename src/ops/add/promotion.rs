@@ -36,7 +36,7 @@ impl Promotion<'_> {
         &self,
         inputs: EditInputs<'_>,
         files: &[ParsedFile<'_>],
-        report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
+        report: impl FnOnce(&Addition<'_>, RelatedChanges, Option<&Assessment<'_>>) -> T,
     ) -> Result<T, EditError> {
         let item = self.item;
         let entry = self.request.entry;
@@ -89,7 +89,10 @@ impl Promotion<'_> {
             after: Some(supported.to_owned()),
         });
         let mut storage = AssessmentStorage::default();
-        let assessment = edited.assess(inputs.inputs, self.options.policy, settings, &mut storage);
+        let assessment = self
+            .options
+            .policy
+            .map(|policy| edited.assess(inputs.inputs, Some(policy), settings, &mut storage));
         let addition = Addition {
             sources: &edited.sources,
             profile: item,
@@ -106,7 +109,7 @@ impl Promotion<'_> {
             errors: &edited.describe_errors(&errors),
             preview_helps: false,
         };
-        Ok(report(&addition, related, &assessment))
+        Ok(report(&addition, related, assessment.as_ref()))
     }
 
     fn is_preview(&self) -> bool {

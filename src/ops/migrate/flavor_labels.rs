@@ -18,7 +18,6 @@ use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout};
 use crate::gardener::capability::declared_values;
 use crate::gardener::provider::is_built_in;
-use crate::gardener::provider::lookup::shared_names::SharedNames;
 
 /// `original` is the profile before the migration.
 pub(super) fn label_flavors(
@@ -58,8 +57,8 @@ fn write_labels(
     let root = sources.parent.unwrap_or(own);
     let extension = ProfileExtension::new(item, *root.provider_type, sources.rules);
     let part = extension.as_ref().and_then(|extension| extension.part.as_ref());
-    let shared_names = part.map(|part| SharedNames::new(&part.config)).unwrap_or_default();
-    let labeler = FlavorLabeler::new(item, root, own, sources, shared_names);
+    let config = part.map(|part| &*part.config);
+    let labeler = FlavorLabeler::new(item, root, own, sources, config);
     let mut provided = SectionFlavors::new(ImageSection::Provider);
     for ((i, j), image, entry) in part.iter().flat_map(|part| part.config.entries()) {
         let flavors = entry.flavors.iter().map(|flavor| WrittenFlavor {

@@ -16,8 +16,8 @@ use crate::gardener::hardware::{
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderFlavor;
+use crate::gardener::provider::config::ProviderImages;
 use crate::gardener::provider::is_built_in;
-use crate::gardener::provider::lookup::shared_names::SharedNames;
 
 /// What decides the labels, besides the profile itself.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ pub(super) struct FlavorLabeler<'l> {
     sources: LabelSources<'l>,
     vocabulary: Vocabulary<'l>,
     index: ImageIndex,
-    shared_names: SharedNames,
+    config: Option<&'l ProviderImages<'l>>,
 }
 
 /// What is known about one capability of one flavor.
@@ -77,12 +77,12 @@ impl<'l> FlavorLabeler<'l> {
         root: &'l CloudProfile<'l>,
         own: &CloudProfile<'_>,
         sources: LabelSources<'l>,
-        shared_names: SharedNames,
+        config: Option<&'l ProviderImages<'l>>,
     ) -> Self {
         let catalogs = item.source.machine_catalogs.as_deref();
         Self {
             sources,
-            shared_names,
+            config,
             vocabulary: Vocabulary::new(&root.machine_capabilities),
             index: ImageIndex::new(root, own, catalogs.map_or(&[], |catalogs| &catalogs.mappings)),
         }
@@ -164,7 +164,7 @@ impl<'l> FlavorLabeler<'l> {
             architecture,
             references,
             capabilities: Vec::new(),
-            shared_names: Some(&self.shared_names),
+            config: self.config,
         })
     }
 

@@ -94,11 +94,16 @@ pub(crate) fn plan_retirements(
     let deprecated = if deprecates { validated.files.parse() } else { Vec::new() };
     let copies: HashMap<_, _> = validated.files.copies.keys().zip(&deprecated).collect();
     let new_files = files.iter().map(|file| copies.get(&file.file).copied().unwrap_or(file));
-    let new_manifests = Manifests::with_preview(new_files, [], Preview::default())
-        .with_shoot_form(ShootForm::Stored);
-    let new_snapshot = new_manifests.snapshot(&validated.files.sources, &settings.provider_rules);
+    let new_manifests = deprecates.then(|| {
+        Manifests::with_preview(new_files, [], Preview::default())
+            .with_shoot_form(ShootForm::Stored)
+    });
+    let new_snapshot = new_manifests
+        .as_ref()
+        .map(|manifests| manifests.snapshot(&validated.files.sources, &settings.provider_rules));
+    let new_snapshot = new_snapshot.as_ref().unwrap_or(&snapshot);
     // A manifest may refer to a profile that its stored Shoot does not use yet.
-    link_binding_successors(&new_snapshot);
+    link_binding_successors(new_snapshot);
     let index = snapshot.input.items.iter().position(|old| old.is_same_object(item));
     let new_item = index.and_then(|index| new_snapshot.input.items.get(index));
     let effective = new_item.and_then(|new_item| new_snapshot.profile_for(new_item).ok());
@@ -108,7 +113,7 @@ pub(crate) fn plan_retirements(
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
     let projects = Projects::new(&files);
     let mut lost_comments = validated.lost_comments.clone();
-    let snapshots = Revisions::new(&snapshot, &new_snapshot);
+    let snapshots = Revisions::new(&snapshot, new_snapshot);
     let users: Vec<_> = usages.iter().map(|usage| AffectedShoots::new(usage, snapshots)).collect();
     let validation = new_item.map(|new_item| {
         let shoots = users.iter().flat_map(|(affected, _)| &affected.shoots);

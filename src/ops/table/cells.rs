@@ -1,6 +1,6 @@
 //! Computes the cell for a machine type and an image version, in the regions of a table.
 
-use std::collections::HashMap;
+use foldhash::{HashMap, HashMapExt as _};
 
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage, RegionalResult};
@@ -55,7 +55,7 @@ impl<'m, 't> CellBuilder<'m, 't> {
         let indices = Vec::from_iter(0..matcher.machines().len());
         let conflicts = map.group_machines_by_conflicts(&indices);
         let classes = matcher.classify_machine_types(indices, |index| conflicts[index]);
-        let mut row_keys = HashMap::new();
+        let mut row_keys = HashMap::with_capacity(matcher.machines().len());
         for (key, class) in classes.iter().enumerate() {
             let members = class.members().map(|machine| (*machine.machine_type.name, machine.nth));
             row_keys.extend(members.map(|member| (member, key)));

@@ -77,7 +77,8 @@ pub(crate) struct AddReport<'a> {
     /// The number of image references taken from `--artifacts`.
     pub filled_artifacts: usize,
     /// The `cpcap diff` report for the edit.
-    pub diff: DiffReport<'a>,
+    #[schemars(with = "DiffReport<'a>")]
+    pub diff: Option<DiffReport<'a>>,
 }
 
 /// A lifecycle field that is not copied verbatim.
@@ -133,12 +134,12 @@ pub(crate) struct FlavorGroupJson<'a> {
 }
 
 impl<'a> AddReport<'a> {
-    /// Builds the report.
+    /// Builds the report. Only its JSON needs an `assessment`.
     #[must_use]
     pub(crate) fn new(
         addition: &'a Addition<'a>,
         related: &RelatedChanges,
-        assessment: &Assessment<'a>,
+        assessment: Option<&Assessment<'a>>,
     ) -> Self {
         let sources = addition.sources;
         let artifact = |artifact: &'a BlankReference| {
@@ -178,15 +179,17 @@ impl<'a> AddReport<'a> {
             provider_unknown: addition.is_part_unknown,
             flavors: addition.winners.iter().map(flavor).collect(),
             refused: !addition.errors.is_empty()
-                || find_rejections(assessment).next().is_some()
-                || assessment.summary.blocked_shoots > 0,
+                || assessment.is_some_and(|assessment| {
+                    find_rejections(assessment).next().is_some()
+                        || assessment.summary.blocked_shoots > 0
+                }),
             errors: addition.errors,
             preview_helps: addition.preview_helps,
             deprecation_helps: related.deprecation_helps,
             deprecated: related.deprecated.iter().map(|(name, _)| name.clone()).collect(),
             deprecated_until: related.expiration,
             filled_artifacts: related.filled_references,
-            diff: DiffReport::new(assessment, sources),
+            diff: assessment.map(|assessment| DiffReport::new(assessment, sources)),
         }
     }
 

@@ -4,9 +4,10 @@ mod decimal;
 
 use std::cell::RefCell;
 use std::cmp::Ordering;
-use std::collections::HashMap;
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
+
+use foldhash::HashMap;
 
 use decimal::{Decimal, multiply_digits};
 
@@ -24,6 +25,7 @@ struct QuantityData {
     canonical: String,
     in_memory: String,
     has_digits: bool,
+    whole_units: OnceLock<Option<i128>>,
 }
 
 thread_local! {
@@ -181,6 +183,7 @@ impl Quantity {
             canonical,
             in_memory,
             has_digits: parts.has_digits,
+            whole_units: OnceLock::new(),
         })))
     }
 
@@ -207,17 +210,12 @@ impl Quantity {
     /// The value in whole units (bytes of a memory size, CPUs), rounded away from zero as the
     /// server does it; `None` if it does not fit.
     pub fn whole_units(&self) -> Option<i128> {
-        self.units(0)
+        *self.0.whole_units.get_or_init(|| self.units(0))
     }
 
     /// The value in billionths, the smallest unit that the server keeps.
     pub(crate) fn nano_units(&self) -> Option<i128> {
         self.units(-9)
-    }
-
-    /// The text in which the API server prints it.
-    pub(crate) fn canonical(&self) -> &str {
-        &self.0.canonical
     }
 
     /// The value in units of `10^exponent`.

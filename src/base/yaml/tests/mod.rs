@@ -1,6 +1,7 @@
 //! End-to-end parser tests.
 
 mod comments;
+mod equality;
 mod hostile;
 mod problems;
 mod spans;

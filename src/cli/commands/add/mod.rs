@@ -108,7 +108,8 @@ fn add_to_landscape(
             .notice
             .map(|notice| expiration_date(notice, loaded.settings.now))
             .transpose()?,
-        policy: Some(landscape_policy(loaded)),
+        // Other formats show only the review of the whole edit.
+        policy: (args.format == AddFormat::Json).then(|| landscape_policy(loaded)),
     };
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
@@ -143,9 +144,13 @@ fn add_to_landscape(
         // An earlier edit may have left blanks in the same file.
         let completed = edits.completed.as_ref().and_then(|sources| {
             let inputs = EditInputs { sources, ..edit_inputs };
-            add_version(inputs, request, options, &loaded.settings, |_, related, _| {
-                related.completed_text
-            })
+            add_version(
+                inputs,
+                request,
+                AddOptions { policy: None, ..options },
+                &loaded.settings,
+                |_, related, _| related.completed_text,
+            )
             .ok()
         });
         let result = add_version(

@@ -14,6 +14,7 @@ use crate::base::source::{FileId, Sources};
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::pairs::objects::ObjectPair;
 use crate::linter::lint::LintRequest;
+use crate::linter::lint::decisions::Purpose;
 use crate::linter::rules::{self, RuleRole};
 
 /// The objects of a revision.
@@ -153,10 +154,13 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
             let child = candidates.iter().find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))
         };
-        LintRequest::new(sources, &input, &context, &settings)
-            .list_findings()
-            .into_iter()
-            .filter_map(with_child)
-            .collect()
+        LintRequest {
+            purpose: Purpose::Shadows,
+            ..LintRequest::new(sources, &input, &context, &settings)
+        }
+        .list_findings()
+        .into_iter()
+        .filter_map(with_child)
+        .collect()
     }
 }

@@ -7,10 +7,9 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IMAGE_REFERENCE_FIELDS, SHOOT_RELEVANT_FIELDS,
 };
-use crate::base::memo::Memo;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{ImageResults, ProfileRevision, ProviderResults};
+use crate::compare::impact::{ImageResults, ProfileRevision};
 use crate::compare::plan::pairs::inherited::child_entries;
 use crate::gardener::matching::Matcher;
 
@@ -21,25 +20,11 @@ pub(super) struct SiblingResults<'a> {
     /// What `images` refers to.
     profiles: OnceLock<Option<Revisions<EffectiveProfile<'a>>>>,
     matchers: OnceLock<Revisions<Matcher<'a, 'a>>>,
-    provider: ProviderResults,
 }
 
 impl<'a> SiblingResults<'a> {
     pub(super) fn new() -> Self {
-        Self {
-            profiles: OnceLock::new(),
-            images: OnceLock::new(),
-            matchers: OnceLock::new(),
-            provider: Revisions::from_fn(|_| Memo::new()),
-        }
-    }
-
-    /// Returns `None` if `child` has a `providerConfig` of its own.
-    pub(super) fn find_provider_results(
-        &self,
-        child: Revisions<&EffectiveProfile<'_>>,
-    ) -> Option<&ProviderResults> {
-        (!has_provider_config(child.new.item)).then_some(&self.provider)
+        Self { profiles: OnceLock::new(), images: OnceLock::new(), matchers: OnceLock::new() }
     }
 
     /// Returns `None` if the images or machine types of `child` are not those of its parent. For

@@ -81,7 +81,6 @@ impl<'a> Family<'a> {
         let merge = || merge_profiles(child.items, self.snapshots);
         let shared = SharedResults {
             images: self.siblings.find_images(profiles, merge, edits, now),
-            provider: self.siblings.find_provider_results(profiles),
             artifacts: None,
         };
         let matchers = profiles.map(|effective| Matcher::new(&effective.profile));

@@ -11,7 +11,6 @@ mod machine;
 mod releases;
 
 use std::cell::LazyCell;
-use std::collections::HashMap;
 
 use self::images::ImageHistory;
 use self::machine::ComparedMachine;
@@ -200,19 +199,10 @@ impl<'m, 't> MapComparison<'_, 'm, 't> {
 
     /// Returns the old index of each machine type, if it was usable.
     fn pair_machine_types(self) -> Vec<Option<usize>> {
-        let Revisions { old, new } = self.maps.map(|map| map.matcher.machines());
-        let positions = LazyCell::new(|| {
-            let names = old.iter().enumerate().rev();
-            HashMap::<_, _>::from_iter(
-                names.map(|(index, machine)| (*machine.machine_type.name, index)),
-            )
-        });
-        let pairs = new.iter().enumerate().map(|(index, machine)| {
-            let name = *machine.machine_type.name;
-            let is_in_place =
-                old.get(index).is_some_and(|before| *before.machine_type.name == name);
-            let previous = if is_in_place { index } else { *positions.get(name)? };
-            old[previous].is_usable().then_some(previous)
+        let Revisions { old, new } = self.maps.map(|map| map.matcher);
+        let pairs = new.machines().iter().enumerate().map(|(index, machine)| {
+            let previous = old.find_machine_near(index, *machine.machine_type.name)?;
+            old.machines()[previous].is_usable().then_some(previous)
         });
         pairs.collect()
     }

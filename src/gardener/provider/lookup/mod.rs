@@ -16,14 +16,13 @@ mod strategy;
 pub(crate) mod syntax;
 
 use std::collections::{BTreeMap, HashSet};
-use std::sync::OnceLock;
 
-use self::shared_names::SharedNames;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{
     BitLayout, CapabilityRow, RowCache, Vocabulary, WorkerRequirements,
 };
 use crate::gardener::provider::Provider;
+use crate::gardener::provider::config::ProviderImage;
 use crate::gardener::provider::config::{ProviderImages, ProviderVersion};
 
 pub(crate) use crate::gardener::provider::candidate::{
@@ -37,9 +36,6 @@ pub use artifact::NoArtifact;
 pub(crate) use offers::{EquivalentRegions, InRegions, RegionalArtifacts};
 pub(crate) use strategy::{ArtifactLookup, EntrySelection, FindInEntry, LookupStrategy};
 
-/// The entries of one `providerConfig` image by version, in source order.
-type EntriesByVersion<'a, 't> = BTreeMap<&'t str, Vec<&'a ProviderVersion<'t>>>;
-
 /// A `providerConfig` indexed for image lookups.
 #[derive(Debug)]
 pub struct Catalog<'a, 't> {
@@ -51,12 +47,11 @@ pub struct Catalog<'a, 't> {
     legacy: bool,
     layout: BitLayout<'t>,
     /// Each occurrence of an image name, in source order.
-    images: BTreeMap<&'t str, Vec<EntriesByVersion<'a, 't>>>,
+    images: BTreeMap<&'t str, Vec<&'a ProviderImage<'t>>>,
     /// The worker pool's requirements, if known.
     requirements: Option<WorkerRequirements>,
     /// Whether the lookup is for a bastion rather than a worker pool.
     is_for_bastion: bool,
-    shared_names: OnceLock<SharedNames>,
 }
 
 impl<'a, 't> Catalog<'a, 't> {
@@ -74,8 +69,7 @@ impl<'a, 't> Catalog<'a, 't> {
         let mut images: BTreeMap<_, Vec<_>> = BTreeMap::new();
         // Region-specific image lists take precedence.
         for image in config.of_regions.iter().chain(config.images.iter()) {
-            let occurrences = images.entry(*image.name).or_default();
-            occurrences.push(image.group_by_version());
+            images.entry(*image.name).or_default().push(image);
         }
         let layout = BitLayout::new(&vocabulary);
         Self {
@@ -88,12 +82,12 @@ impl<'a, 't> Catalog<'a, 't> {
             images,
             requirements: None,
             is_for_bastion: false,
-            shared_names: OnceLock::new(),
         }
     }
 
-    pub(crate) fn shared_names(&self) -> &SharedNames {
-        self.shared_names.get_or_init(|| SharedNames::new(self.config))
+    /// Returns the `providerConfig`, if the provider has image references that apply to every region.
+    pub(crate) fn global_config(&self) -> Option<&'a ProviderImages<'t>> {
+        (!self.provider.fields.references.is_empty()).then_some(self.config)
     }
 
     #[must_use]
@@ -167,8 +161,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> Result<Vec<FlavorCandidate<'a, 't>>, AbsentEntry> {
         let lookup = &self.provider.lookup;
         let mut candidates = Vec::new();
-        for entries in self.entries(image, version) {
-            let mut entries = entries.iter().copied();
+        for mut entries in self.entries(image, version) {
             let only_entry = match lookup.entries {
                 EntrySelection::Merged => {
                     entries.for_each(|entry| (lookup.candidates)(entry, region, &mut candidates));
@@ -248,9 +241,10 @@ impl<'a, 't> Catalog<'a, 't> {
         &self,
         image: &str,
         version: &str,
-    ) -> impl Iterator<Item = &[&'a ProviderVersion<'t>]> {
+    ) -> impl Iterator<Item = impl Iterator<Item = &'a ProviderVersion<'t>>> {
         let images = self.images.get(image).map_or(&[][..], Vec::as_slice);
-        images.iter().filter_map(move |versions| versions.get(version).map(Vec::as_slice))
+        let entries = images.iter().map(move |image| image.versions.find_all(version));
+        entries.filter(|entries| entries.clone().next().is_some())
     }
 
     /// Counts a version's region mappings.

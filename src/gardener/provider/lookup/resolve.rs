@@ -125,7 +125,7 @@ impl<'a, 't> Catalog<'a, 't> {
         let result = match self.provider.lookup.way {
             LookupStrategy::Elsewhere => Some(Err(NoArtifact::Elsewhere)),
             LookupStrategy::Entries(find) => {
-                let entries: Vec<_> = self.entries(image, version).flatten().copied().collect();
+                let entries: Vec<_> = self.entries(image, version).flatten().collect();
                 find(&entries, region, architecture)
             }
             LookupStrategy::Flavors => {

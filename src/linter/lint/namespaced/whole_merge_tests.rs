@@ -107,7 +107,7 @@ fn compare_answers(effective: &EffectiveProfile<'_>) {
     let whole = BootIndex::new(&matcher, &effective.item.hardware(&effective.profile));
     for machine in matcher.machines() {
         let entry = machine.machine_type;
-        assert_eq!(machine.row, matcher.layout().machine_row(&entry.capabilities));
+        assert_eq!(*machine.row, matcher.layout().machine_row(&entry.capabilities));
         assert_eq!(
             machine.architecture,
             architecture::resolve_for_machine_type(entry, matcher.vocabulary())
@@ -126,9 +126,9 @@ fn compare_answers(effective: &EffectiveProfile<'_>) {
     for version in matcher.versions() {
         let flavors = version.version.capability_flavors.iter();
         let rows = flavors.map(|flavor| matcher.encode_flavor(version, &flavor.capabilities));
-        assert_eq!(version.flavors, rows.collect::<Vec<_>>());
+        assert_eq!(*version.flavors, rows.collect::<Vec<_>>());
         assert_eq!(
-            version.architectures,
+            *version.architectures,
             architecture::list_for_version(version.version, matcher.vocabulary())
         );
     }

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::{Value, json};
 
-use super::implausible_machine_type::is_checked;
+use super::implausible_machine_type::list_checked;
 use crate::base::finding::Edit;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::{Capability, MachineType};
@@ -41,9 +41,7 @@ pub(super) fn report_contradictions(
     if authority == Authority::Catalog && index.catalogs.is_empty() {
         return;
     }
-    for (position, machine_type) in
-        view.profile.machine_types.iter().enumerate().filter(|(_, entry)| is_checked(entry))
-    {
+    for (position, machine_type) in list_checked(view) {
         let hardware = index.look_up(*machine_type.name);
         let entry = MachineEntry { view, position, machine_type, hardware: &hardware, authority };
         let architecture =

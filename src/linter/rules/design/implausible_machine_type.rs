@@ -10,7 +10,7 @@ use crate::gardener::hardware::{MachineSizes, Size};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::machine_names::{MachineName, NamedProcessor, find_family};
 use crate::linter::rules::schema::memory_without_unit::find_bytes_without_unit;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule! {
     name: "design/implausible-machine-type",
@@ -44,16 +44,16 @@ const MAX_SEARCHED: usize = 8;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let provider = *view.profile.provider_type;
-    let machine_types = &view.profile.machine_types;
-    if !machine_types.iter().any(is_checked) {
+    let checked = list_checked(view);
+    if checked.is_empty() {
         return;
     }
-    let outliers = find_outliers(view);
+    let outliers = find_outliers(view, &checked);
     let index = view.item.hardware(view.profile);
-    walk::machine_types(view.profile, |path, machine_type| {
-        if !is_checked(machine_type) {
-            return;
-        }
+    let spec = view.spec();
+    let list = spec.field("machineTypes");
+    for (position, machine_type) in checked {
+        let path = &list.index(position);
         let name = machine_type.name;
         if let Some(size) = find_implausible_size(machine_type)
             && find_bytes_without_unit(view.item.text, machine_type).is_none()
@@ -78,7 +78,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             && find_architecture(view, machine_type)
                 .is_some_and(|actual| listed.iter().all(|value| value != actual))
         {
-            return;
+            continue;
         }
         if let Some(processor) = MachineName::parse(provider, *name).processor() {
             if let Some(report) = check_processor(view, path, machine_type, processor) {
@@ -110,7 +110,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .help("look up the family's architecture in the provider's catalog, and correct the machine type that differs"),
             );
         }
-    });
+    }
 }
 
 fn check_processor(
@@ -159,6 +159,13 @@ pub(super) fn is_checked(machine_type: &MachineType<'_>) -> bool {
     !machine_type.is_inherited() && *machine_type.usable != Some(false)
 }
 
+/// Returns the machine types that [`is_checked`] accepts, with their positions.
+pub(super) fn list_checked<'a>(view: &ProfileView<'a>) -> Vec<(usize, &'a MachineType<'a>)> {
+    let mut machine_types = view.profile.machine_types.list_defined();
+    machine_types.retain(|(_, machine_type)| is_checked(machine_type));
+    machine_types
+}
+
 /// Other rules report a missing, empty or negative quantity.
 pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<ImplausibleSize> {
     let size = MachineSizes::read(machine_type)?.find_implausible()?;
@@ -174,18 +181,21 @@ pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<Im
 }
 
 /// Maps each machine type that contradicts its family to a sibling with the usual architecture.
-fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
+fn find_outliers<'a>(
+    view: &ProfileView<'a>,
+    checked: &[(usize, &MachineType<'_>)],
+) -> HashMap<&'a str, Outlier<'a>> {
     let provider = *view.profile.provider_type;
-    let machine_types = view.profile.machine_types.iter();
-    let own = machine_types.clone().filter(|machine_type| is_checked(machine_type));
+    let machine_types = &view.profile.machine_types;
     // Parsing a name is slow, and few inherited ones can belong to a family of the project.
-    let own_names: Vec<&str> = own.take(MAX_SEARCHED + 1).map(|entry| *entry.name).collect();
-    let stems: Vec<&str> =
-        own_names.iter().filter_map(|name| Some(find_family(provider, name)?.0)).collect();
-    let candidates = machine_types.filter(|machine_type| {
-        own_names.len() > MAX_SEARCHED || stems.iter().any(|stem| machine_type.name.contains(stem))
-    });
-    let members = candidates.filter_map(|machine_type| {
+    let candidates: Vec<_> = if checked.len() > MAX_SEARCHED {
+        machine_types.iter().collect()
+    } else {
+        let families = checked.iter().filter_map(|(_, entry)| find_family(provider, *entry.name));
+        let stems: Vec<&str> = families.map(|(stem, _)| stem).collect();
+        machine_types.find_by_name_parts(&stems).collect()
+    };
+    let members = candidates.into_iter().filter_map(|machine_type| {
         let family = find_family(provider, *machine_type.name)?;
         Some((family, find_architecture(view, machine_type)?, machine_type))
     });

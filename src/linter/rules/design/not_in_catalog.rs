@@ -18,7 +18,7 @@ rule! {
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let index = view.item.hardware(view.profile);
-    for (position, machine_type) in view.profile.machine_types.iter().enumerate() {
+    for (position, machine_type) in view.profile.machine_types.list_defined() {
         if let Some(report) = check_machine_type(&index, position, machine_type, "machine type") {
             reporter.report(report);
         }

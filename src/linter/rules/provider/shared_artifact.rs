@@ -1,11 +1,14 @@
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
+use foldhash::HashSetExt as _;
+
+use crate::base::model::shared_list::Referencing;
 use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::architectures::list_uses;
 use crate::gardener::provider::lookup::references::{
-    ReferenceUse, are_different_releases, list_global_references, list_references,
+    ReferenceUse, are_different_releases, list_references,
 };
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -46,12 +49,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Duplicates are rare, so look for one with a small set before building the full maps.
     let versions = || view.entries().map(|(_, _, version)| version);
     let mappings = versions().map(|version| version.mappings().count());
-    let mut seen = HashSet::with_capacity(mappings.sum());
+    let mut seen = foldhash::HashSet::with_capacity(mappings.sum());
     let mut has_duplicates = false;
-    for value in versions().flat_map(list_values) {
+    for value in versions().flat_map(Referencing::list_references) {
         has_duplicates |= !seen.insert(value);
     }
-    let inherited = find_inherited_entries(view, &seen);
+    let inherited = find_inherited_entries(view);
     if has_duplicates {
         check_architectures(view, reporter);
     }
@@ -60,44 +63,18 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn list_values<'a>(version: &'a ProviderVersion<'a>) -> impl Iterator<Item = &'a str> {
-    let global = list_global_references(version).map(|reference| *reference.value);
-    global.chain(version.mappings().map(|mapping| *mapping.reference))
-}
-
-/// The parent's entries that have one of the `own` references under the same image name. Under
+/// The parent's entries that have one of the child's references under the same image name. Under
 /// another name, a child may well offer the parent's provider image on purpose.
-fn find_inherited_entries<'a>(
-    view: &ProviderConfigView<'a>,
-    own: &HashSet<&str>,
-) -> Vec<ImageEntry<'a>> {
-    const BUCKETS: usize = 4096;
-
-    if own.is_empty() {
-        return Vec::new();
-    }
+fn find_inherited_entries<'a>(view: &ProviderConfigView<'a>) -> Vec<ImageEntry<'a>> {
     let section = view.parent.and_then(|parent| parent.provided.as_ref()?.part.as_ref());
     let Some(section) = section else {
         return Vec::new();
     };
-    // Every child scans its parent, so the last bytes rule out most references without hashing.
-    let find_bucket = |value: &str| {
-        let tail = value.bytes().rev().take(3);
-        tail.fold(0, |sum, byte| sum * 31 + usize::from(byte)) % BUCKETS
-    };
-    let mut is_used = [false; BUCKETS];
-    for value in view.entries().flat_map(|(_, _, entry)| list_values(entry)) {
-        is_used[find_bucket(value)] = true;
-    }
-    let is_own = |value: &str| is_used[find_bucket(value)] && own.contains(value);
-    let images = section.config.images.iter();
+    let own = view.entries().flat_map(|(_, _, entry)| entry.list_references()).collect();
     let mut entries = Vec::new();
-    for image in images.filter(|image| view.maps_image(*image.name)) {
-        for entry in image.versions.iter() {
-            if list_values(entry).any(is_own) {
-                let image = *image.name;
-                entries.push(ImageEntry { image, entry });
-            }
+    for image in section.config.images.iter().filter(|image| view.maps_image(*image.name)) {
+        for (_, entry) in image.versions.find_referencing(&own) {
+            entries.push(ImageEntry { image: *image.name, entry });
         }
     }
     entries

@@ -2,11 +2,11 @@
 //! versions that have not expired, as far as the profile is valid.
 
 use crate::base::model::cloudprofile::Capability;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::PathStep;
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{
-    ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome, declared_values,
+    ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome, architecture,
 };
 use crate::gardener::matching::{
     self, IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher,
@@ -46,16 +46,11 @@ impl<'a> ProfileClasses<'a> {
         let matcher = view.matcher?;
         let machines = matcher.list_usable_classes();
         let unusable = matcher.list_unusable_classes();
-        let all = matcher.versions();
-        let mut current: Vec<usize> = (0..all.len()).collect();
-        current.retain(|index| classify_version(view, &all[*index]) != Classification::Expired);
-        // The API server rejects such a flavor, so it says nothing about the others.
-        let invalid =
-            current.extract_if(.., |index| has_several_architectures(&all[*index])).count();
-        let mut versions = matcher.classify_versions(current, |index| all[index].class);
-        versions.stable_sort_by_key(|class| class.id);
-        let mut comparisons = 0usize;
+        let mut versions = matcher.list_unexpired_classes(view.settings.now);
         let count = versions.len();
+        // The API server rejects such a flavor, so it says nothing about the others.
+        versions.retain(|class| !architecture::has_several_in_flavor(class.first.version));
+        let mut comparisons = 0usize;
         let per_flavor =
             matcher.machine_classes().saturating_mul(matcher.layout().capabilities().max(1));
         versions.retain(|class| {
@@ -63,7 +58,7 @@ impl<'a> ProfileClasses<'a> {
                 .saturating_add(per_flavor.saturating_mul(class.first.flavors.len() + 1));
             comparisons <= MAX_COMPARISONS
         });
-        let complete = versions.len() == count && invalid == 0;
+        let complete = versions.len() == count;
         Some(Self {
             matcher,
             machines,
@@ -229,11 +224,6 @@ pub(super) fn classify_version<'t>(
     version.classification_at(view.settings.now)
 }
 
-fn has_several_architectures(version: &IndexedImageVersion<'_, '_>) -> bool {
-    let mut flavors = version.version.capability_flavors.iter();
-    flavors.any(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE).len() > 1)
-}
-
 /// Whether all architectures are supported, and the capability definitions, if any, include some.
 /// Other rules report violations.
 pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
@@ -244,7 +234,7 @@ pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
         .list_distinct()
         .into_iter()
         .filter_map(|machine| *machine.architecture);
-    let versions = profile.machine_images.iter().flat_map(|image| image.versions.iter());
+    let versions = profile.machine_images.iter().flat_map(|image| image.versions.list_distinct());
     let version_architectures =
         versions.flat_map(|version| version.architectures.iter()).map(|name| name.value);
     (view.vocabulary.is_empty() || !vocabulary.is_empty())

@@ -29,8 +29,8 @@ use crate::base::model::cloudprofile::{Capabilities, CapabilityDefinition, Cloud
 use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values};
 use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::config::ProviderImages;
 use crate::gardener::provider::is_built_in;
-use crate::gardener::provider::lookup::shared_names::SharedNames;
 use crate::linter::lint::LintRequest;
 use crate::linter::rules::design::catalog_mismatch;
 
@@ -80,7 +80,7 @@ pub(super) struct MigratedProfile<'p> {
     /// The profile before the migration. `None` if it has only capabilities that Gardener derives.
     pub original: Option<&'p CloudProfile<'p>>,
     pub references: FlavorReferences<'p>,
-    pub shared_names: SharedNames,
+    pub config: Option<&'p ProviderImages<'p>>,
     /// The profile that defines the capabilities.
     pub root: &'p CloudProfile<'p>,
     /// Whether the same run migrates the parent of this profile.
@@ -193,7 +193,7 @@ fn measure_profiles<'a>(
             own: item.body.profile()?,
             original,
             references: extension.as_ref().map(collect_references).unwrap_or_default(),
-            shared_names: part.map(|part| SharedNames::new(&part.config)).unwrap_or_default(),
+            config: part.map(|part| &*part.config),
             root,
             is_parent_migrated: snapshot.parent_of(item).is_ok_and(|parent| {
                 items.iter().flatten().any(|other| other.is_same_object(parent.item))

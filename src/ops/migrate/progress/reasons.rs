@@ -90,7 +90,7 @@ impl MigratedProfile<'_> {
                 architecture: build.architecture,
                 references: references.clone(),
                 capabilities: Vec::new(),
-                shared_names: Some(&self.shared_names),
+                config: self.config,
             });
             let fact = facts.into_iter().find(|fact| fact.property == meaning.property)?;
             is_written(&meaning.list_values(&fact.values)).then_some(fact.evidence)

@@ -11,6 +11,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::capability::CapabilityRow;
 use crate::gardener::flavor_map::families::{Families, MachineResult};
 use crate::gardener::hardware::{Authority, HardwareIndex};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
@@ -148,8 +149,9 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         // What the relatives would get if they agreed with it on the settled capabilities.
         let align = |member: &IndexedMachineType<'_, 't>| {
             let capabilities = settled.iter().filter_map(|name| layout.position(name));
-            capabilities
-                .fold(member.row.clone(), |row, index| layout.replace(&row, index, &machine.row))
+            capabilities.fold(CapabilityRow::clone(&member.row), |row, index| {
+                layout.replace(&row, index, &machine.row)
+            })
         };
         let members = members.filter(|member| {
             member.architecture == machine.architecture || !settled.contains(&ARCHITECTURE)

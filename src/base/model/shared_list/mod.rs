@@ -1,16 +1,17 @@
 //! A list of named entries whose copies share them. A NamespacedCloudProfile thus refers to the
 //! entries of its parent, and stores only those that it adds or overrides.
 
-use std::collections::BTreeMap;
+mod indexes;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::hash::{BuildHasher, Hash};
+use std::hash::Hash;
 use std::ops::{Index, Range};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
-use foldhash::fast::RandomState;
 use foldhash::{HashMap, HashMapExt as _};
-use hashbrown::HashTable;
 
+use self::indexes::{Indexes, JoinedNames, NameIndex, ReferenceIndex, link_namesakes};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
@@ -25,6 +26,16 @@ pub trait Named: Clone {
 pub(crate) trait Matchable {
     /// Entries with equal keys have equal results.
     fn matching_key(&self) -> impl Hash + Eq;
+}
+
+/// An entry that a NamespacedCloudProfile can have from its parent.
+pub(crate) trait Inheritable {
+    fn is_inherited(&self) -> bool;
+}
+
+/// An entry that refers to provider images.
+pub(crate) trait Referencing {
+    fn list_references(&self) -> impl Iterator<Item = &str>;
 }
 
 /// Cloning it copies only the entries that were replaced or added since it was built.
@@ -44,47 +55,10 @@ impl<T: fmt::Debug> fmt::Debug for SharedList<T> {
     }
 }
 
-/// The indexes hold positions instead of references, which keeps the list covariant.
 #[derive(Clone)]
 struct SharedEntries<T> {
     entries: Vec<T>,
-    names: OnceLock<NameIndex>,
-    /// The values of `names`, in the order of the names.
-    sorted: OnceLock<Vec<usize>>,
-    /// For each entry, the position of the first one with the same matching key.
-    first_equal: OnceLock<Vec<usize>>,
-    /// The distinct values of `first_equal`.
-    distinct: OnceLock<Vec<usize>>,
-}
-
-/// The position of the first entry with each name.
-#[derive(Clone, Default)]
-struct NameIndex {
-    positions: HashTable<usize>,
-    hasher: RandomState,
-}
-
-impl NameIndex {
-    fn new<T: Named>(entries: &[T]) -> Self {
-        let positions = HashTable::with_capacity(entries.len());
-        let mut index = Self { positions, hasher: RandomState::default() };
-        for position in 0..entries.len() {
-            index.insert(entries, position);
-        }
-        index
-    }
-
-    fn insert<T: Named>(&mut self, entries: &[T], position: usize) {
-        let name = entries[position].name();
-        let hash = |position: &usize| self.hasher.hash_one(entries[*position].name());
-        let is_same = |other: &usize| entries[*other].name() == name;
-        self.positions.entry(hash(&position), is_same, hash).or_insert(position);
-    }
-
-    fn find<T: Named>(&self, entries: &[T], name: &str) -> Option<usize> {
-        let is_same = |position: &usize| entries[*position].name() == name;
-        self.positions.find(self.hasher.hash_one(name), is_same).copied()
-    }
+    indexes: Indexes,
 }
 
 impl<T> SharedList<T> {
@@ -123,6 +97,45 @@ impl<T> SharedList<T> {
     fn is_shared(&self, position: usize) -> bool {
         position < self.shared.entries.len() && !self.replaced.contains_key(&position)
     }
+
+    /// Returns the entries that pass a `test`, with their positions and in order. Of the shared
+    /// entries, only the `candidates` are tested.
+    fn search(
+        &self,
+        candidates: impl Iterator<Item = usize>,
+        test: impl Fn(&T) -> bool,
+    ) -> Vec<(usize, &T)> {
+        let mut positions: Vec<usize> = candidates.chain(self.own_positions()).collect();
+        positions.sort_unstable();
+        positions.dedup();
+        let entries = positions.into_iter().map(|position| (position, &self[position]));
+        entries.filter(|(_, entry)| test(entry)).collect()
+    }
+
+    /// Returns the entries that are not inherited, with their positions.
+    pub(crate) fn list_defined(&self) -> Vec<(usize, &T)>
+    where
+        T: Inheritable,
+    {
+        let shared = &self.shared.entries;
+        let defined = self.shared.indexes.defined.get_or_init(|| {
+            (0..shared.len()).filter(|position| !shared[*position].is_inherited()).collect()
+        });
+        self.search(defined.iter().copied(), |entry| !entry.is_inherited())
+    }
+
+    /// Returns the entries that have any of some references, with their positions.
+    pub(crate) fn find_referencing(&self, references: &BTreeSet<&str>) -> Vec<(usize, &T)>
+    where
+        T: Referencing,
+    {
+        let build = || ReferenceIndex::new(&self.shared.entries);
+        let index = self.shared.indexes.references.get_or_init(build);
+        let candidates = references.iter().flat_map(|reference| index.find(reference));
+        self.search(candidates, |entry| {
+            entry.list_references().any(|reference| references.contains(reference))
+        })
+    }
 }
 
 impl<T: Named> SharedList<T> {
@@ -139,9 +152,36 @@ impl<T: Named> SharedList<T> {
         self.get(self.position(name)?)
     }
 
+    /// Returns all entries with a name, in order.
+    pub(crate) fn find_all<'l>(
+        &'l self,
+        name: &str,
+    ) -> impl Iterator<Item = &'l T> + Clone + use<'l, T> {
+        let shared = &self.shared.entries;
+        let links = self.shared.indexes.next_namesake.get_or_init(|| link_namesakes(shared));
+        let first = self.shared_names().find(shared, name);
+        let positions = std::iter::successors(first, |position| links[*position]);
+        let later =
+            self.added_names.find(&self.added, name).map_or(&[][..], |at| &self.added[at..]);
+        let added = later.iter().filter(|entry| entry.name() == later[0].name());
+        positions.map(|position| &self[position]).chain(added)
+    }
+
+    /// Returns the entries whose names contain any of some `parts`, in order.
+    pub(crate) fn find_by_name_parts(
+        &self,
+        parts: &[&str],
+    ) -> impl Iterator<Item = &T> + use<'_, T> {
+        let build = || JoinedNames::new(&self.shared.entries);
+        let names = self.shared.indexes.joined_names.get_or_init(build);
+        let candidates = parts.iter().flat_map(|part| names.find(part));
+        let has_part = |entry: &T| parts.iter().any(|part| entry.name().contains(part));
+        self.search(candidates, has_part).into_iter().map(|(_, entry)| entry)
+    }
+
     pub(crate) fn has_duplicates(&self) -> bool {
         let mut added = self.added.iter().zip(self.shared.entries.len()..);
-        self.shared_names().positions.len() < self.shared.entries.len()
+        self.shared_names().len() < self.shared.entries.len()
             || added.any(|(entry, position)| self.position(entry.name()) != Some(position))
     }
 
@@ -156,7 +196,7 @@ impl<T: Named> SharedList<T> {
             positions
         };
         let count = self.shared.entries.len();
-        let mut rest = self.shared.sorted.get_or_init(|| sort_first(0..count)).as_slice();
+        let mut rest = self.shared.indexes.sorted.get_or_init(|| sort_first(0..count)).as_slice();
         let mut sorted = Vec::with_capacity(self.len());
         for added in sort_first(count..self.len()) {
             let split = rest.partition_point(|position| compare(position, &added).is_lt());
@@ -166,6 +206,15 @@ impl<T: Named> SharedList<T> {
         }
         sorted.extend_from_slice(rest);
         sorted
+    }
+
+    /// Returns the position of each entry in [`Self::sort_by_name`]. A duplicate comes first.
+    pub(crate) fn rank_by_name(&self) -> Vec<usize> {
+        let mut ranks = vec![0; self.len()];
+        for (rank, position) in self.sort_by_name().into_iter().enumerate() {
+            ranks[position] = rank;
+        }
+        ranks
     }
 
     /// Copies one entry for an edit, which must not rename it.
@@ -185,15 +234,12 @@ impl<T: Named> SharedList<T> {
     /// Returns all entries for editing. They are copied if another list shares them.
     pub fn to_mut(&mut self) -> &mut Vec<T> {
         let shared = Arc::make_mut(&mut self.shared);
-        shared.names.take();
-        shared.sorted.take();
-        shared.first_equal.take();
-        shared.distinct.take();
+        shared.indexes = Indexes::default();
         for (position, entry) in std::mem::take(&mut self.replaced) {
             shared.entries[position] = entry;
         }
         shared.entries.append(&mut self.added);
-        self.added_names.positions.clear();
+        self.added_names = NameIndex::default();
         &mut shared.entries
     }
 
@@ -216,7 +262,7 @@ impl<T: Named> SharedList<T> {
     where
         T: Matchable,
     {
-        let first_equal = self.shared.first_equal.get_or_init(|| {
+        let first_equal = self.shared.indexes.first_equal.get_or_init(|| {
             let mut seen = HashMap::new();
             let entries = self.shared.entries.iter().enumerate();
             entries
@@ -239,26 +285,20 @@ impl<T: Named> SharedList<T> {
             return self.iter().collect();
         }
         let shared = &self.shared.entries;
-        let distinct = self.shared.distinct.get_or_init(|| {
+        let distinct = self.shared.indexes.distinct.get_or_init(|| {
             (0..shared.len()).filter(|position| self.first_equal(*position) == *position).collect()
         });
         distinct.iter().map(|position| &shared[*position]).chain(&self.added).collect()
     }
 
     fn shared_names(&self) -> &NameIndex {
-        self.shared.names.get_or_init(|| NameIndex::new(&self.shared.entries))
+        self.shared.indexes.names.get_or_init(|| NameIndex::new(&self.shared.entries))
     }
 }
 
 impl<T> From<Vec<T>> for SharedList<T> {
     fn from(entries: Vec<T>) -> Self {
-        let shared = SharedEntries {
-            entries,
-            names: OnceLock::new(),
-            sorted: OnceLock::new(),
-            first_equal: OnceLock::new(),
-            distinct: OnceLock::new(),
-        };
+        let shared = SharedEntries { entries, indexes: Indexes::default() };
         Self {
             shared: Arc::new(shared),
             replaced: BTreeMap::new(),
@@ -354,6 +394,31 @@ mod tests {
         }
     }
 
+    impl Inheritable for Entry {
+        fn is_inherited(&self) -> bool {
+            self.1 == 0
+        }
+    }
+
+    impl Referencing for Entry {
+        fn list_references(&self) -> impl Iterator<Item = &str> {
+            ["a", "b"].into_iter().take(self.1.into())
+        }
+    }
+
+    fn assert_searches(list: &SharedList<Entry>, model: &[Entry]) {
+        let select = |test: fn(&Entry) -> bool| {
+            Vec::from_iter(model.iter().enumerate().filter(|(_, entry)| test(entry)))
+        };
+        assert_eq!(list.list_defined(), select(|entry| entry.1 > 0));
+        assert_eq!(list.find_referencing(&["b", "c"].into()), select(|entry| entry.1 == 2));
+        assert!(list.find_all("3").eq(model.iter().filter(|entry| entry.0 == "3")));
+        let with_parts =
+            model.iter().filter(|entry| entry.0.contains("11") || entry.0.contains('0'));
+        assert!(list.find_by_name_parts(&["11", "0"]).eq(with_parts));
+        assert!(list.find_by_name_parts(&[""]).eq(model));
+    }
+
     #[test]
     fn an_edited_copy_behaves_like_a_vector_and_leaves_the_original_alone() {
         for seed in 0..500 {
@@ -381,6 +446,7 @@ mod tests {
                     }
                 }
                 assert!(list.iter().eq(&model) && list.iter().rev().eq(model.iter().rev()));
+                assert_searches(&list, &model);
                 let mut has_duplicates = false;
                 for (position, entry) in model.iter().enumerate() {
                     let first = model.iter().position(|other| other.0 == entry.0);
