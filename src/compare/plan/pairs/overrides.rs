@@ -8,6 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::as_namespaced;
+use crate::analysis::uses::maintenance_targets::{MaintenanceTarget, find_maintenance_targets};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
@@ -76,33 +77,42 @@ fn list_extensions<'a>(
             && let Some(date) = find_expiration(new, version)
             && date > previous.max(revisions.settings.now)
         {
-            let reached = BTreeSet::new();
-            let missed = BTreeSet::new();
             extensions.push(VersionExtension {
                 version,
                 span,
                 path,
                 previous,
                 date,
-                reached,
-                missed,
+                reached: BTreeSet::new(),
+                updated: BTreeSet::new(),
+                missed: BTreeSet::new(),
             });
         }
     }
     if !extensions.is_empty() {
         let namespace = object.item.object.namespace();
-        for &shoot in snapshots.new.objects() {
-            if shoot.is_shoot() && shoot.object.namespace() == namespace {
-                add_shoot(shoot, new, &mut extensions, revisions);
-            }
+        let mut shoots = snapshots.new.objects().to_vec();
+        shoots.retain(|shoot| shoot.is_shoot() && shoot.object.namespace() == namespace);
+        let running: Vec<_> = shoots.iter().map(|shoot| find_running(shoot, revisions)).collect();
+        let updates = find_maintenance_targets(&snapshots.new, &running, revisions.settings.now);
+        for (shoot, updates) in shoots.into_iter().zip(updates) {
+            add_shoot(shoot, &updates, new, &mut extensions, revisions);
         }
     }
     Some(extensions)
 }
 
+fn find_running<'a>(
+    manifest: &'a DecodedObject<'a>,
+    revisions: &'a ComparedRevisions<'a>,
+) -> &'a DecodedObject<'a> {
+    revisions.stored_shoots.get(&manifest.object_id()).map_or(manifest, |stored| stored.new)
+}
+
 /// Adds a Shoot of the project to the `extensions` of `extended` whose version it runs.
 fn add_shoot<'a>(
     manifest: &'a DecodedObject<'a>,
+    updates: &[MaintenanceTarget],
     extended: &EffectiveProfile<'a>,
     extensions: &mut [VersionExtension<'a>],
     revisions: &'a ComparedRevisions<'a>,
@@ -113,8 +123,7 @@ fn add_shoot<'a>(
     if !is_relative || manifest.object.meta.is_deleted() {
         return None;
     }
-    let stored = revisions.stored_shoots.get(&manifest.object_id());
-    let shoot = stored.map_or(manifest, |stored| stored.new).shoot()?;
+    let shoot = find_running(manifest, revisions).shoot()?;
     let cluster = Cluster::new(&shoot);
     let mut versions = vec![("", cluster.kubernetes)];
     for pool in &cluster.pools {
@@ -124,6 +133,10 @@ fn add_shoot<'a>(
     for extension in extensions.iter_mut().filter(|known| versions.contains(&known.version)) {
         let name = manifest.object.qualified();
         if profile.item.is_same_object(extended.item) {
+            let mut versions = updates.iter().map(|update| (&*update.image, &*update.written));
+            if versions.any(|version| version == extension.version) {
+                extension.updated.insert(name.clone());
+            }
             extension.reached.insert(name);
         } else if let Some(date) = find_expiration(profile, extension.version)
             && date <= extension.previous

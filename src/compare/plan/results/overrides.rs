@@ -26,6 +26,8 @@ pub(crate) struct VersionExtension<'a> {
     pub date: Time,
     /// The Shoots that run the version and use the profile.
     pub reached: BTreeSet<String>,
+    /// Those of them that an automatic update takes off the version all the same.
+    pub updated: BTreeSet<String>,
     /// The project's Shoots that run the version, but have an earlier date from another profile.
     pub missed: BTreeSet<(Time, String)>,
 }

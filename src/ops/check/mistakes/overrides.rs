@@ -62,7 +62,13 @@ pub(super) fn list_postponed_upgrades(comparison: &Comparison<'_>) -> Vec<Findin
                 format_date(extension.date),
                 name_shoots(&Vec::from_iter(extension.reached.iter().cloned())),
             );
-            let report = FindingBuilder::new(extension.span, extension.path.clone(), message);
+            let mut report = FindingBuilder::new(extension.span, extension.path.clone(), message);
+            if !extension.updated.is_empty() {
+                report = report.help(format!(
+                    "an automatic update still moves {} in the next maintenance window; to keep the version, turn off `spec.maintenance.autoUpdate`",
+                    name_shoots(&Vec::from_iter(extension.updated.iter().cloned())),
+                ));
+            }
             notes.extend(build_warning(&postponed_upgrade::RULE, object.item, report));
         }
     }
