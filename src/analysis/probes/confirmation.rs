@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::markers::render_marked_strings;
 use super::outcome::Outcome;
 use super::question::{Answer, Questioner, Scope, read_output};
 use super::reading::InputReader;
@@ -14,7 +15,9 @@ use super::vocabulary::collect_template_words;
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Edit;
 use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::{DataExtent, InputMistake, InputMistakeKind, Rendering};
+use crate::base::source::rendering::{
+    DataExtent, InputMistake, InputMistakeKind, MarkedRenders, Rendering,
+};
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
 
@@ -38,6 +41,7 @@ enum Trial {
 /// Finds the groups for which a trial has an effect.
 struct Search<'q, 's> {
     questioner: &'q mut Questioner<'s>,
+    marked: &'q MarkedRenders,
     trial: Trial,
     effective: Vec<(Group, Answer)>,
     undecided: Vec<Suspicion>,
@@ -46,13 +50,15 @@ struct Search<'q, 's> {
 impl<'q, 's> Search<'q, 's> {
     fn run(
         questioner: &'q mut Questioner<'s>,
+        marked: &'q MarkedRenders,
         trial: Trial,
         mut suspicions: Vec<Suspicion>,
     ) -> Self {
         suspicions.stable_sort_by_key(Suspicion::rank);
         let keyed = suspicions.into_iter().map(|suspicion| (suspicion.identity.clone(), suspicion));
         let groups = group_by_key(keyed).into_iter().map(|(_, group)| group).collect();
-        let mut search = Self { questioner, trial, effective: Vec::new(), undecided: Vec::new() };
+        let mut search =
+            Self { questioner, marked, trial, effective: Vec::new(), undecided: Vec::new() };
         search.examine(groups, false);
         search
     }
@@ -76,6 +82,9 @@ impl<'q, 's> Search<'q, 's> {
                         group.retain_mut(|suspicion| suspicion.may_explain(changed));
                     }
                     groups.retain(|group| !group.is_empty());
+                    if groups.len() > 1 {
+                        groups.retain(|group| !group.iter().all(|key| self.is_read(key)));
+                    }
                 }
                 Outcome::Different(_) | Outcome::Broken => {}
             }
@@ -93,6 +102,19 @@ impl<'q, 's> Search<'q, 's> {
         let is_first_harmless = self.examine(groups, false);
         self.examine(second, is_first_harmless);
         false
+    }
+
+    /// Whether a string below a key reaches an object. One render shows that for all keys, and the
+    /// origins of findings need it too.
+    fn is_read(&self, key: &Suspicion) -> bool {
+        let Questioner { rendering, sources, .. } = *self.questioner;
+        let entry = Place { span: key.extent, ..key.place };
+        // An alias takes a string to an object, whatever its key is called.
+        let may_have_anchor = sources.get(entry.file).slice(entry.span).contains('&');
+        key.is_about_unread_text()
+            && entry != key.place
+            && !may_have_anchor
+            && render_marked_strings(rendering, sources, self.marked).has_arrival(entry)
     }
 
     fn ask(&mut self, groups: &[Group]) -> Answer {
@@ -127,7 +149,7 @@ struct UnreadKey {
     is_built: bool,
 }
 
-pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
+pub(super) fn find_mistakes(sources: &Sources, marked: &[MarkedRenders]) -> Vec<InputMistake> {
     let mut reader = InputReader::new(sources);
     let mut questioners = Vec::new();
     let mut mistakes = Vec::new();
@@ -137,7 +159,7 @@ pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
         let mut questioner = Questioner::new(rendering, sources);
         let mut suspicions = reader.list_new_suspicions(rendering);
         suspicions.retain(|suspicion| suspicion.kind != InputMistakeKind::ScalarForList);
-        let search = Search::run(&mut questioner, Trial::Correct, suspicions);
+        let search = Search::run(&mut questioner, &marked[position], Trial::Correct, suspicions);
         let Search { effective, undecided: open, .. } = search;
         undecided.extend(open.iter().map(|suspicion| (suspicion.place, position)));
         // A correction that keeps the source from rendering is wrong.
@@ -166,9 +188,9 @@ pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
     // A key is unread only if no release that uses its file reads it.
     let mut read = BTreeSet::new();
     let mut open = BTreeSet::new();
-    for questioner in &mut questioners {
+    for (questioner, marked) in questioners.iter_mut().zip(marked) {
         let own = list_own_keys(questioner, &keys, &mut read);
-        let search = Search::run(questioner, Trial::Hide, own);
+        let search = Search::run(questioner, marked, Trial::Hide, own);
         read.extend(search.effective.iter().flat_map(|(group, _)| group).map(|key| key.place));
         open.extend(search.undecided.iter().map(|key| key.place));
     }

@@ -1,6 +1,6 @@
 //! Renders a source with a marker at the end of some keys or values, to see where those go.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
 use super::question::render_with_edits;
@@ -8,7 +8,9 @@ use super::texts::{DataText, ParsedData};
 use super::vocabulary::list_actions;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
-use crate::base::source::rendering::{DataExtent, MarkedObject, MarkedOutput, Rendering};
+use crate::base::source::rendering::{
+    DataExtent, MarkedObject, MarkedOutput, MarkedRenders, Rendering,
+};
 use crate::base::source::{FileId, Place, Sources, Span};
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
 
@@ -86,8 +88,19 @@ impl<'t> Strings<'t> {
     }
 }
 
-/// Marks all strings. Booleans, numbers and keys are found by the strings next to them.
-pub(crate) fn render_marked_strings(rendering: &Rendering, sources: &Sources) -> MarkedOutput {
+/// Returns the output in which all strings are marked. Booleans, numbers and keys are found by the
+/// strings next to them.
+pub(crate) fn render_marked_strings<'r>(
+    rendering: &Rendering,
+    sources: &Sources,
+    renders: &'r MarkedRenders,
+) -> &'r MarkedOutput {
+    renders
+        .strings
+        .get_or_init(|| render_marked(rendering, sources, list_strings(rendering, sources)))
+}
+
+fn list_strings(rendering: &Rendering, sources: &Sources) -> BTreeSet<Place> {
     let files = rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file))));
     let files: Vec<_> = files.collect();
     let mut strings = Strings::default();
@@ -102,7 +115,7 @@ pub(crate) fn render_marked_strings(rendering: &Rendering, sources: &Sources) ->
         strings.compared.extend(action.split('"').skip(1).step_by(2));
     }
     let marked = strings.markable.iter().filter(|(text, _)| !strings.compared.contains(text));
-    render_marked(rendering, sources, marked.map(|(_, place)| *place).collect())
+    marked.map(|(_, place)| *place).collect()
 }
 
 /// Marks those `guesses` that a probe may edit.
@@ -145,7 +158,7 @@ fn render_marked(
     }
     let output =
         if edits.is_empty() { None } else { render_with_edits(rendering, sources, edits).ok() };
-    let mut objects = HashMap::new();
+    let mut objects = BTreeMap::new();
     for marked in output.into_iter().flatten() {
         let (text, found) = markers.remove(&marked);
         let identity = yaml::read(&text).first().and_then(|object| identify_object(&object.tree));

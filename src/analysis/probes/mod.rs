@@ -45,13 +45,14 @@ pub(crate) fn probe_inputs(sources: &mut Sources) {
     if sources.renderings.is_empty() {
         return;
     }
-    let mut probes = Probes { mistakes: confirmation::find_mistakes(sources), ..Probes::default() };
+    let mut probes = Probes::default();
     for (position, rendering) in sources.renderings.iter().enumerate() {
         probes.marked.push(MarkedRenders::default());
         if let Some(entry) = rendering.inputs.first() {
             probes.by_entry.entry(*entry).or_default().push(position);
         }
     }
+    probes.mistakes = confirmation::find_mistakes(sources, &probes.marked);
     sources.probes = Some(Arc::new(probes));
 }
 

@@ -35,6 +35,7 @@ pub(super) fn suspect_parameters(
                 place: Place { file: data.file, span },
                 correction: vec![Edit::new(span, Value::from(intended.as_str()).to_string())],
                 kind: InputMistakeKind::MisspelledKey { intended, is_gardener_name: false },
+                extent: span,
                 identity: format!("parameter {written}"),
                 data: String::new(),
                 scalar: None,

@@ -181,6 +181,7 @@ pub(super) fn suspect_syntax(text: &DataText<'_>) -> Option<Suspicion> {
         place: Place { file: text.data.file, span: problem.span },
         kind: InputMistakeKind::SyntaxError,
         correction: vec![Edit::new(text.document.span, format!("{recovered}\n"))],
+        extent: problem.span,
         identity: format!("syntax {:?}", text.data.file),
         data: String::new(),
         scalar: None,

@@ -13,6 +13,8 @@ pub(super) struct Suspicion {
     pub place: Place,
     pub kind: InputMistakeKind,
     pub correction: Vec<Edit>,
+    /// The suspected key with its value, or else the suspected text.
+    pub extent: Span,
     /// Equal for the same mistake in several entries.
     pub identity: String,
     /// The suspected data. A suspicion is not new if the base has it with the same data.
@@ -31,6 +33,7 @@ impl Suspicion {
         let (key, value) = map.pairs()[index];
         Self {
             data: map.tree.to_json(value).to_string(),
+            extent: map.tree.span(key).to(map.tree.span(value)),
             ..Self::for_node(map, key, kind, correction)
         }
     }
@@ -50,6 +53,7 @@ impl Suspicion {
             place: Place { file: map.file, span: map.tree.span(node) },
             kind,
             correction,
+            extent: map.tree.span(node),
             identity: format!("{identity} {} {}", map.owner, map.tree.key(node)),
             data: String::new(),
             scalar: None,

@@ -48,8 +48,8 @@ pub(super) fn list_in_file(
     index: &SourceIndex,
     value: &RenderedValue<'_>,
 ) -> Vec<Guess> {
-    // A JSON patch has its payload under `value`.
-    let keys = [value.key, "value"].map(|key| Some(Word::new(key)));
+    // A JSON patch has its payload under `value`, and a generator under `literals`.
+    let keys = [value.key, "value", "literals"].map(|key| Some(Word::new(key)));
     let mut guesses = Vec::new();
     for scalar in index.find_equal(value) {
         // Helm values may hold a list as a map from names to items.

@@ -264,6 +264,12 @@ impl IndexBuilder<'_> {
                     let label = Word::new(tree.key(key));
                     let outer = self.key.replace(label);
                     self.add_scalar(tree, key, true);
+                    if tree.key(key) == "name"
+                        && outer == Some(Word::new("parameters"))
+                        && let Some((_, last_key)) = tree.key(value).rsplit_once('.')
+                    {
+                        self.add_ending(tree, value, last_key, true);
+                    }
                     let name = match tree.get(value, "name") {
                         Some(name) if tree.key(key) != "metadata" => {
                             self.read_label(tree, name.value)
@@ -280,9 +286,10 @@ impl IndexBuilder<'_> {
             }
             NodeKind::Sequence(items) => {
                 for &item in items {
-                    // A Kustomize patch names its object in `target`.
+                    // A Kustomize patch names its object in `target`. A generator's name says nothing.
                     let (kind, map) = match tree.get(item, "target") {
                         Some(target) => (ScopeKind::Named, target.value),
+                        None if tree.get(item, "literals").is_some() => (ScopeKind::Named, item),
                         None => (ScopeKind::Item, item),
                     };
                     let name =
@@ -292,11 +299,25 @@ impl IndexBuilder<'_> {
             }
             NodeKind::Scalar { style, .. } => {
                 self.add_scalar(tree, node, false);
+                if self.key == Some(Word::new("literals"))
+                    && let Some((_, value)) = tree.key(node).split_once('=')
+                {
+                    self.add_ending(tree, node, value, false);
+                }
                 if style == Style::Literal && self.nesting < MAX_NESTING {
                     self.add_block(self.locate(tree, node));
                 }
             }
             NodeKind::Alias(_) => {}
+        }
+    }
+
+    /// Adds the end of a scalar: the value of a generator's literal, or the last key of a Helm parameter.
+    fn add_ending(&mut self, tree: &Tree<'_>, node: NodeId, ending: &str, is_key: bool) {
+        let span = self.locate(tree, node).range();
+        if let Some(offset) = self.text.get(span.clone()).and_then(|text| text.rfind(ending)) {
+            let start = span.start + offset;
+            self.push_scalar(Span::new(start, start + ending.len()), Word::new(ending), is_key);
         }
     }
 
@@ -319,17 +340,21 @@ impl IndexBuilder<'_> {
         if span.is_empty() {
             return;
         }
-        let number = self.index.scalars.len();
         let text = Word::new(tree.key(node));
-        let is_edited = self.lines.is_some_and(|lines| lines.touches(span));
-        self.index.by_text.entry(text).or_default().push(number);
         // A renderer prints `4.10` as `4.1`, and `off` as `false`.
         if matches!(tree.value(node), NodeValue::Bool(_) | NodeValue::Int(_) | NodeValue::Float(_))
             && let printed = Word::new(tree.to_json(node).to_string().trim_end_matches(".0"))
             && printed != text
         {
-            self.index.by_text.entry(printed).or_default().push(number);
+            self.index.by_text.entry(printed).or_default().push(self.index.scalars.len());
         }
+        self.push_scalar(span, text, is_key);
+    }
+
+    fn push_scalar(&mut self, span: Span, text: Word, is_key: bool) {
+        let number = self.index.scalars.len();
+        let is_edited = self.lines.is_some_and(|lines| lines.touches(span));
+        self.index.by_text.entry(text).or_default().push(number);
         self.index.edited.extend(is_edited.then_some(number));
         self.index.scalars.push(SourceScalar {
             span,

@@ -27,6 +27,7 @@ mod replaced_lists;
 mod source_fixes;
 mod trials;
 mod value_edits;
+mod variables;
 mod wrapper;
 
 use std::cmp::Reverse;

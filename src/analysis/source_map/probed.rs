@@ -54,8 +54,7 @@ impl<'s> SourceMap<'s> {
     pub(super) fn find_probed_origin(&self, place: Place, name: &str) -> Option<Place> {
         let probes = self.sources.probes.as_deref()?;
         self.sources.list_renderings(place.file).find_map(|(position, rendering)| {
-            let strings = &probes.marked[position].strings;
-            let marked = strings.get_or_init(|| render_marked_strings(rendering, self.sources));
+            let marked = render_marked_strings(rendering, self.sources, &probes.marked[position]);
             self.read_marked(place, marked, |probe| probe.locate(place.span, name))
         })
     }
@@ -219,7 +218,8 @@ impl Probe<'_, '_> {
         }
         let found = *source.last()?;
         let is_equal = input.value(found.node) == tree.value(target)
-            || input.key(found.node) == tree.key(target);
+            || input.key(found.node) == tree.key(target)
+            || input.key(found.node).starts_with("${");
         if rendered.len() > 1 && !is_equal {
             return None;
         }

@@ -167,6 +167,7 @@ impl SourceMap<'_> {
             .find_item_removal(place, name)
             .or_else(|| self.find_probed_origin(place, name))
             .or_else(|| self.find_setting_operation(place));
+        let certain = certain.map(|origin| self.find_variable(origin, place).unwrap_or(origin));
         let certain = certain.map(|place| FindingOrigin { place, is_guess: false });
         certain.or_else(|| self.find_tested_origin(place, name, effort))
     }

@@ -8,7 +8,7 @@ use crate::analysis::probes::texts::{DataText, ParsedData};
 use crate::base::finding::Finding;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileChange, Place};
+use crate::base::source::{FileChange, FileId, Place};
 use crate::base::yaml::{NodeId, Tree};
 
 impl SourceMap<'_> {
@@ -49,13 +49,18 @@ impl SourceMap<'_> {
         });
         let value = removed.map(|text| text.trim_matches(QUOTES)).or(finding.value.as_deref());
         let value = value.filter(|value| !value.is_empty())?;
-        let places = finding.related.iter().map(|label| label.place).chain([finding.place]);
-        let mut renderings = places.flat_map(|place| self.sources.list_renderings(place.file));
-        let reason =
-            renderings.find_map(|(_, rendering)| self.describe_replacement(rendering, value))?;
+        let mut places = finding.related.iter().map(|label| label.place).chain([finding.place]);
+        let reason = places.find_map(|place| self.explain_lost_value(place.file, value))?;
+        let reason = format!("{reason}; to keep {}, repeat its entry there", quoted(value));
         Some(
             finding.help.iter().fold(reason, |reason, help| format!("{reason}. Otherwise: {help}")),
         )
+    }
+
+    /// Says which values replace a list that has `value`, if a rendered `manifest` lacks it for that reason.
+    pub(crate) fn explain_lost_value(&self, manifest: FileId, value: &str) -> Option<String> {
+        let mut renderings = self.sources.list_renderings(manifest);
+        renderings.find_map(|(_, rendering)| self.describe_replacement(rendering, value))
     }
 
     fn describe_replacement(&self, rendering: &Rendering, value: &str) -> Option<String> {
@@ -78,10 +83,9 @@ impl SourceMap<'_> {
                     others.find_map(|other| find_list_without(other, lost, &path, value))
                 {
                     return Some(format!(
-                        "Helm replaces the list of {} with that at {}, and does not merge them; to keep {}, repeat its entry there",
+                        "Helm replaces the list of {} with that at {}, and does not merge them",
                         sources.get(lost.data.file).name(),
-                        sources.place_of(place),
-                        quoted(value)
+                        sources.place_of(place)
                     ));
                 }
             }

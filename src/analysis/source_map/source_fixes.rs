@@ -6,7 +6,7 @@ use super::rendered_value::QUOTES;
 use super::trials::Effort;
 use super::trials::FindingOrigin;
 use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::source::{FileId, Place, Span};
+use crate::base::source::{FileId, Place, Source, Span};
 use crate::base::yaml;
 
 /// What a fix may change in the values or in a patch.
@@ -74,7 +74,9 @@ impl SourceMap<'_> {
     pub(super) fn move_edit(&self, fix: &Fix, place: Place, origin: FindingOrigin) -> Option<Edit> {
         let (span, edit) = self.find_edited_scalar(fix, place)?;
         let rendered = self.sources.get(place.file);
-        let written = self.sources.get(origin.place.file).slice(origin.place.span);
+        let source = self.sources.get(origin.place.file);
+        let target = narrow_to_last_key(source, origin.place.span, rendered.slice(span));
+        let written = source.slice(target);
         let value = written.trim_matches(QUOTES);
         let before = rendered.slice(Span { end: edit.span.start, ..span });
         let after = rendered.slice(Span { start: edit.span.end, ..span });
@@ -91,7 +93,7 @@ impl SourceMap<'_> {
             }
         }
         (is_same && text != written && self.is_editable(place, origin))
-            .then(|| Edit::new(origin.place.span, text))
+            .then(|| Edit::new(target, text))
     }
 
     /// Returns the key or value that a fix changes, if it changes nothing else.
@@ -109,6 +111,19 @@ impl SourceMap<'_> {
         let mut inputs =
             self.sources.list_renderings(place.file).flat_map(|(_, rendering)| &rendering.data);
         !origin.is_guess && inputs.any(|data| data.file == origin.place.file)
+    }
+}
+
+/// A JSON patch has a `key` at the end of its path.
+fn narrow_to_last_key(source: &Source, span: Span, key: &str) -> Span {
+    let written = source.slice(span).trim_end_matches(QUOTES);
+    let is_path = written.trim_start_matches(QUOTES).starts_with('/');
+    match written.strip_suffix(key) {
+        Some(parent) if is_path && parent.ends_with('/') => {
+            let start = span.range().start + parent.len();
+            Span::new(start, start + key.len())
+        }
+        _ => span,
     }
 }
 

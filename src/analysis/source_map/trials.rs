@@ -54,21 +54,15 @@ enum Trial {
 }
 
 impl<'s> SourceMap<'s> {
-    /// Tests in one render all the places at which templates spell out what the `findings` mark.
-    /// If that render fails, each finding tests its own guesses later.
-    pub(crate) fn try_literals(&self, findings: &[Finding]) {
+    /// Tests in one render the keys and the templates that spell out what the `findings` mark. If
+    /// that render fails, each finding tests its own guesses later.
+    pub(crate) fn try_together<'f>(&self, findings: impl IntoIterator<Item = &'f Finding>) {
         let mut guesses: BTreeMap<usize, BTreeSet<Place>> = BTreeMap::new();
-        for finding in
-            findings.iter().filter(|finding| Effort::for_finding(finding) == Effort::Trials)
-        {
-            let place = finding.place;
-            let name = self.name_key(finding);
-            let Some((position, _)) = self.sources.list_renderings(place.file).next() else {
-                continue;
-            };
-            if is_about_key(finding) || self.find_probed_origin(place, name).is_none() {
-                let start = self.find_marked_scalar(place, name);
-                guesses.entry(position).or_default().extend(self.list_literals(start));
+        for finding in findings {
+            if Effort::for_finding(finding) == Effort::Trials
+                && let Some((position, _)) = self.sources.list_renderings(finding.place.file).next()
+            {
+                guesses.entry(position).or_default().extend(self.list_harmless_guesses(finding));
             }
         }
         for (position, guesses) in guesses {
@@ -76,6 +70,25 @@ impl<'s> SourceMap<'s> {
                 self.run_trial(position, &Vec::from_iter(guesses));
             }
         }
+    }
+
+    /// Leaves out the guesses whose marker would disturb others: on a value it may select another
+    /// branch of a template, and on the key of a map it hides all that the map has.
+    fn list_harmless_guesses(&self, finding: &Finding) -> Vec<Place> {
+        let name = self.name_key(finding);
+        let start = self.find_marked_scalar(finding.place, name);
+        if self.find_probed_origin(finding.place, name).is_some() {
+            return if is_about_key(finding) { self.list_literals(start) } else { Vec::new() };
+        }
+        let groups = self.search(start, self.find_outer(start).file, |search, path| {
+            Some(self.list_guesses(start, search, path.last()?))
+        });
+        let mut guesses = groups.unwrap_or_default().concat();
+        guesses.retain(|guess| {
+            self.files.with_inner_tree(*guess, |tree| find_scalar_value(tree, guess.span)).is_some()
+        });
+        guesses.extend(self.list_literals(start));
+        guesses
     }
 
     fn list_literals(&self, place: Place) -> Vec<Place> {

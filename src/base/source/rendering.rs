@@ -141,7 +141,17 @@ pub(crate) struct MarkedOutput {
     /// What has a marker.
     pub places: BTreeSet<Place>,
     /// By kind, namespace and name. There are none if the render failed.
-    pub objects: HashMap<[String; 3], MarkedObject>,
+    pub objects: BTreeMap<[String; 3], MarkedObject>,
+}
+
+impl MarkedOutput {
+    /// Whether a marked text inside `place` reaches any object.
+    pub(crate) fn has_arrival(&self, place: Place) -> bool {
+        let mut markers = self.objects.values().flat_map(|object| &object.markers);
+        markers.any(|(_, origin)| {
+            origin.file == place.file && place.span.to(origin.span) == place.span
+        })
+    }
 }
 
 #[derive(Debug)]

@@ -128,7 +128,8 @@ impl Transfer<'_> {
                 Ok(attempt) => attempt,
                 Err(change) => {
                     let blamed = self.blame_template(&change.path, &rendered);
-                    unresolved.push(blamed.unwrap_or_else(|| self.locate(change.path, &original)));
+                    unresolved
+                        .push(blamed.unwrap_or_else(|| self.locate(change.path, &original, texts)));
                     blocked.push(path);
                     continue;
                 }
@@ -148,7 +149,7 @@ impl Transfer<'_> {
                     let is_unplanned =
                         |path: &String| !planned.iter().any(|planned| path.starts_with(planned));
                     if let Some(path) = remaining.into_iter().flatten().find(is_unplanned)
-                        && let change = self.locate(path, &original)
+                        && let change = self.locate(path, &original, texts)
                         && change.obstacle == TransferObstacle::ShiftedPatch
                     {
                         unresolved.push(change);
@@ -274,7 +275,7 @@ impl Transfer<'_> {
     }
 
     /// Finds where to make a change by hand. If `path` is part of a new item, that is its list.
-    fn locate(&self, path: String, original: &str) -> UnresolvedChange {
+    fn locate(&self, path: String, original: &str, edited: &FileTexts) -> UnresolvedChange {
         let current = yaml::read(original);
         let intended = yaml::read(self.intended);
         let changes = find_changes(&current, (self.intended, &intended));
@@ -292,10 +293,14 @@ impl Transfer<'_> {
             let origin = Some(find_line(operation));
             return UnresolvedChange { path, origin, obstacle: TransferObstacle::ShiftedPatch };
         }
-        let origin = change
-            .or(changes.first())
-            .and_then(|change| self.create_finder(&unedited, &documents).best_location(change))
-            .map(find_line);
+        // The file whose edit has had the side effect is the one that counts.
+        let mut inputs = self.inputs.to_vec();
+        if change.is_none() && inputs.iter().any(|file| edited.contains_key(file)) {
+            inputs.retain(|file| edited.contains_key(file));
+        }
+        let mut finder = Transfer { inputs: &inputs, ..*self }.create_finder(&unedited, &documents);
+        let change = change.or(changes.first());
+        let origin = change.and_then(|change| finder.best_location(change)).map(find_line);
         UnresolvedChange { path, origin, obstacle: TransferObstacle::Unknown }
     }
 

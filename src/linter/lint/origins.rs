@@ -99,7 +99,7 @@ fn move_findings(
     sources: &Sources,
 ) -> (Vec<Moved>, Reach) {
     let map = SourceMap::new(sources);
-    map.try_literals(&findings);
+    map.try_together(&findings);
     let mut seen = HashSet::new();
     let mut moved = Vec::new();
     let mut reach = Reach::new();

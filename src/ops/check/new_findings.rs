@@ -50,6 +50,8 @@ impl LintComparison {
             Self { unlisted: linted.unlisted, objects: linted.objects, ..Self::default() };
         let reported = ReportedFindings::new(comparison, &existing);
         let map = SourceMap::new(request.sources);
+        let added = linted.findings.iter().filter(|linted| !linted.is_in_base);
+        map.try_together(added.map(|linted| &linted.finding));
         // The warnings about particular requests follow the general ones.
         linted.findings.stable_sort_by_key(|linted| match linted.condition {
             Some(Condition::CreateOnly | Condition::NextApply) if !linted.is_in_base => 1,

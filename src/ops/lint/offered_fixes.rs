@@ -42,6 +42,8 @@ pub(super) fn withdraw_failing_fixes(
     if !is_trial_cheap(sources, outcome, job) {
         return;
     }
+    let map = SourceMap::new(sources);
+    map.try_together(&outcome.findings);
     let key = |finding: &Finding| {
         let document = (finding.place.file, finding.subject.document);
         (document, finding.rule, finding.field_and_message())
@@ -57,7 +59,6 @@ pub(super) fn withdraw_failing_fixes(
     };
     let after_safe = list_remaining(false);
     let after_unsafe = list_remaining(true);
-    let map = SourceMap::new(sources);
     for finding in &mut outcome.findings {
         // The report has no such fix either, but derives its help from it.
         if !is_drift(finding) && map.lacks_source_fix(finding) {

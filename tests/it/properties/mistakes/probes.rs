@@ -116,3 +116,36 @@ fn findings_in_templates_share_one_render() {
     assert!(!report.contains("best guess"), "{report}");
     assert_eq!(count_renders(&several, "lint"), count_renders(&create(1), "lint"));
 }
+
+#[test]
+#[ignore = "needs helm"]
+fn one_render_clears_all_similar_keys_that_are_read() {
+    const NAMES: [&str; 4] = ["region", "purpose", "seedName", "cloudProfileName"];
+    let create = |count: usize| {
+        let dir = Dir::new();
+        let source = "{helm: {chart: chart, values: [live.yaml]}}";
+        dir.write(".cpcap.yaml", format!("landscapes: [{{name: live, sources: [{source}]}}]\n"));
+        dir.write("chart/Chart.yaml", "apiVersion: v2\nname: shoots\nversion: 1.0.0\n");
+        let mut template = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata:\n  \
+                            name: web\n  namespace: garden-a\n  annotations:\n    \
+                            {{- toYaml .Values.notes | nindent 4 }}\nspec:\n"
+            .to_owned();
+        let mut values = "notes:\n".to_owned();
+        for name in NAMES {
+            template += &format!("  {name}: {{{{ .Values.{name} | default \"testing\" }}}}\n");
+        }
+        // Each of these keys would have an effect at the top level too.
+        for name in &NAMES[..count] {
+            values += &format!("  {name}: development\n");
+        }
+        dir.write("chart/templates/shoot.yaml", template);
+        dir.write("chart/values.yaml", NAMES.map(|name| format!("{name}: \"\"\n")).concat());
+        dir.write("live.yaml", values);
+        git(dir.path(), &["init", "-q"]);
+        dir
+    };
+    let several = create(4);
+    let report = several.run(&["lint", "-f", "compact", "--level", "note"]).stdout;
+    assert!(!report.contains("yaml/"), "{report}");
+    assert_eq!(count_renders(&several, "lint"), count_renders(&create(2), "lint"));
+}

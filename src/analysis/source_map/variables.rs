@@ -1,0 +1,29 @@
+//! Follows a `${NAME}` in a manifest or in values to the line that sets the variable.
+
+use super::SourceMap;
+use super::rendered_value::{QUOTES, RenderedValue, find_scalar_value};
+use crate::base::source::Place;
+
+impl SourceMap<'_> {
+    /// Returns the only input that gives the variable at `usage` the value at `place`.
+    pub(super) fn find_variable(&self, usage: Place, place: Place) -> Option<Place> {
+        let read =
+            |place: Place| self.sources.get(place.file).slice(place.span).trim_matches(QUOTES);
+        let expression = read(usage).strip_prefix("${")?;
+        let name = expression.split(['}', ':', '=']).next()?;
+        let data = self.sources.list_renderings(place.file).flat_map(|(_, job)| &job.data);
+        let keys = self.search(place, self.find_outer(place).file, |search, path| {
+            let key = RenderedValue { text: name, key: name, is_key: true, ..path.last()?.clone() };
+            Some(search.list_equal(&key, data))
+        })?;
+        let mut values = Vec::new();
+        for key in keys {
+            let span = self.files.with_inner_tree(key, |tree| find_scalar_value(tree, key.span));
+            values.extend(span.map(|span| Place { span, ..key }));
+        }
+        values.retain(|value| read(*value) == read(place));
+        values.dedup();
+        let [only] = values[..] else { return None };
+        Some(only)
+    }
+}
