@@ -1,8 +1,10 @@
 //! Merges impacts with the same effect and cause across machine types, image versions and worker
 //! pools. Effects on the Shoots of a NamespacedCloudProfile are merged into its parent's.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::natural::{compare_naturally, natural_all};
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{
@@ -268,6 +270,19 @@ fn drop_covered_changes(impacts: &mut Vec<Impact<'_>>) {
         !(covered(&impact.machine_types, machine_types)
             && covered(&impact.volume_types, volume_types))
     });
+}
+
+/// Puts the machine types of each impact in the order of their names, as far as a profile has them.
+/// Its list knows that order, so [`sort_changes`] needs few of its slow comparisons.
+pub(super) fn presort_machine_types(impacts: &mut [Impact<'_>], profile: &CloudProfile<'_>) {
+    let ranks = LazyCell::new(|| profile.machine_types.rank_by_name());
+    for impact in impacts.iter_mut().filter(|impact| impact.machine_types.len() > 1) {
+        let rank = |name: &str| profile.machine_types.position(name).map(|index| ranks[index]);
+        let mut ranked =
+            Vec::from_iter(impact.machine_types.iter().map(|name| (rank(name), *name)));
+        ranked.sort_unstable();
+        impact.machine_types = ranked.into_iter().map(|(_, name)| name).collect();
+    }
 }
 
 /// Sorts impacts by severity and entry, and their lists by name.

@@ -469,6 +469,7 @@ pub(crate) fn profile_changes<'a>(
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     selections::mark_unchanged_selection(new, &mut changes);
     merging::merge_removals(&mut changes);
+    merging::presort_machine_types(&mut changes, new.spec());
     merging::sort_changes(&mut changes);
     ObjectImpact {
         changes,

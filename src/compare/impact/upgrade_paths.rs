@@ -161,7 +161,6 @@ fn compare_dead_ends<'a>(
         Vec<ImpactCause>,
     > = HashMap::new();
     let positions = LazyCell::new(|| pair_machine_types(old, new));
-    let ranks = LazyCell::new(|| new.spec().machine_types.rank_by_name());
     let keeps_positions = LazyCell::new(|| has_same_machine_types(old, new));
     for key in keys {
         let (list, image, version, in_place) = *key;
@@ -206,11 +205,8 @@ fn compare_dead_ends<'a>(
             for DeadEndChange { dates, failures } in list_changes(dead_ends, failures) {
                 let by_fault = failures.into_iter().map(|(machine, fault)| (fault, machine));
                 for (fault, machines) in group_by_key(by_fault) {
-                    // Reports list the names in this order, and comparing them is slow.
-                    let mut machines = Vec::from_iter(machines.into_iter().flatten());
-                    machines.stable_sort_by_key(|index| ranks[*index]);
-                    let names =
-                        Vec::from_iter(machines.iter().map(|index| *new.machine_type(*index).name));
+                    let machines = machines.into_iter().flatten();
+                    let names = Vec::from_iter(machines.map(|index| *new.machine_type(index).name));
                     // Finding causes is expensive, so the first machine type represents the rest.
                     let causes = find_causes(names.iter().copied().min());
                     let kubernetes = kubernetes.clone();

@@ -9,14 +9,13 @@ use super::selection::{find_parent, require_unambiguous, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementState, deprecation};
-use crate::analysis::Manifests;
 use crate::analysis::binding_successors::link_binding_successors;
 use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::parse_files;
+use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::projects::Projects;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::shoots_near;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
@@ -106,10 +105,9 @@ pub(crate) fn plan_retirements(
     link_binding_successors(new_snapshot);
     let index = snapshot.input.items.iter().position(|old| old.is_same_object(item));
     let new_item = index.and_then(|index| new_snapshot.input.items.get(index));
-    let effective = new_item.and_then(|new_item| new_snapshot.profile_for(new_item).ok());
-    let stuck = effective
+    let stuck = new_item
         .filter(|_| is_version)
-        .map_or_else(Vec::new, |effective| missing_upgrade_paths(effective, now));
+        .map_or_else(Vec::new, |item| missing_upgrade_paths(item, new_snapshot, now));
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
     let projects = Projects::new(&files);
     let mut lost_comments = validated.lost_comments.clone();
@@ -234,9 +232,11 @@ fn add_assessment<'a>(plan: Retirement<'a>, assessment: Option<&Assessment<'a>>)
 }
 
 fn missing_upgrade_paths<'a>(
-    effective: &EffectiveProfile<'a>,
+    item: &'a DecodedObject<'a>,
+    snapshot: &'a Snapshot<'a>,
     now: Time,
 ) -> Vec<MissingUpgradePath<'a>> {
+    let Ok(effective) = snapshot.profile_for(item) else { return Vec::new() };
     let matcher = Matcher::new(&effective.profile);
     maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now).collect()
 }

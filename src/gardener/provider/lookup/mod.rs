@@ -260,7 +260,7 @@ impl<'a, 't> Catalog<'a, 't> {
         let mut regions = Vec::new();
         // Most flavors list the same regions in the same order, which saves hashing their names.
         let mut expected = 0;
-        for mapping in self.entries(image, version).flatten().flat_map(|entry| entry.mappings()) {
+        for mapping in self.entries(image, version).flatten().flat_map(ProviderVersion::mappings) {
             let name = *mapping.name;
             if regions.get(expected) == Some(&name) {
                 expected = (expected + 1) % regions.len();
