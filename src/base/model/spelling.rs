@@ -1,5 +1,7 @@
 //! Spelling suggestions ("did you mean").
 
+use foldhash::HashMap;
+
 /// The longest text that is compared, in bytes: comparing costs the product of the lengths, and
 /// names have at most 253.
 const MAX_BYTES: usize = 512;
@@ -121,17 +123,30 @@ pub(crate) fn differs_by_one_typo(a: &str, b: &str) -> bool {
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
-/// Whether a third name among `texts` has a word of `name` that `other` lacks, as `m5.large` has one
-/// of `m6g.large` that `m6g.lrge` lacks.
-pub(crate) fn has_known_word(
-    name: &str,
-    other: &str,
-    texts: &mut dyn Iterator<Item = &str>,
-) -> bool {
-    let mut words: Vec<&str> = split_words(name).collect();
-    words.retain(|word| split_words(other).all(|shared| shared != *word));
-    let thirds = texts.filter(|third| *third != name && *third != other);
-    !words.is_empty() && thirds.flat_map(split_words).any(|word| words.contains(&word))
+/// For each word in some names, up to two of those that have it.
+pub(crate) struct WordIndex<'t>(HashMap<&'t str, [&'t str; 2]>);
+
+impl<'t> WordIndex<'t> {
+    pub(crate) fn new(names: impl IntoIterator<Item = &'t str>) -> Self {
+        let mut by_word: HashMap<&str, [&str; 2]> = HashMap::default();
+        for name in names {
+            for word in split_words(name) {
+                let [first, second] = by_word.entry(word).or_insert([name; 2]);
+                if name != *first {
+                    *second = name;
+                }
+            }
+        }
+        Self(by_word)
+    }
+
+    /// Whether a third name has a word of `name` that `other` lacks, as `m5.large` has one of
+    /// `m6g.large` that `m6g.lrge` lacks.
+    pub(crate) fn has_known_word(&self, name: &str, other: &str) -> bool {
+        let words =
+            split_words(name).filter(|word| split_words(other).all(|shared| shared != *word));
+        words.filter_map(|word| self.0.get(word)).flatten().any(|third| *third != name)
+    }
 }
 
 /// How a name differs from the intended one.
@@ -202,7 +217,17 @@ pub(crate) fn split_words(name: &str) -> impl Iterator<Item = &str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Typo, classify_typo, is_location_typo, near, unique_closest_match};
+    use super::{Typo, WordIndex, classify_typo, is_location_typo, near, unique_closest_match};
+
+    #[test]
+    fn a_word_is_known_only_from_a_third_name() {
+        let is_known = |names: &[&str]| {
+            WordIndex::new(names.iter().copied()).has_known_word("m6g.large", "m6g.lrge")
+        };
+        assert!(is_known(&["m6g.large", "m5.large", "m6g.large"]));
+        assert!(is_known(&["m5.large"]));
+        assert!(!is_known(&["m6g.large", "m6g.lrge", "m6g.large", "m5.xlarge"]));
+    }
 
     #[test]
     fn classifies_one_typo() {

@@ -10,7 +10,7 @@ use super::proposal::{Basis, Proposal, find_suggestion, read_name};
 use crate::analysis::Snapshot;
 
 use crate::base::finding::{Finding, Repair};
-use crate::base::model::spelling::{Typo, classify_typo, has_known_word};
+use crate::base::model::spelling::{Typo, WordIndex, classify_typo};
 use crate::base::source::Place;
 use crate::base::yaml::NodeKind;
 use crate::edit::replace_name;
@@ -35,6 +35,7 @@ struct Spelling<'a> {
 pub(super) struct Spellings<'s, 'a> {
     snapshot: &'s Snapshot<'a>,
     index: OnceCell<SpellingIndex<'a>>,
+    words: OnceCell<WordIndex<'a>>,
 }
 
 /// The different spellings, in the order in which they first occur.
@@ -56,7 +57,7 @@ impl<'a> SpellingIndex<'a> {
 
 impl<'s, 'a> Spellings<'s, 'a> {
     pub(super) fn new(snapshot: &'s Snapshot<'a>) -> Self {
-        Self { snapshot, index: OnceCell::new() }
+        Self { snapshot, index: OnceCell::new(), words: OnceCell::new() }
     }
 
     /// Proposes to change the only other spelling of a finding's name, unless that is evidently right.
@@ -167,8 +168,8 @@ impl<'s, 'a> Spellings<'s, 'a> {
     }
 
     fn has_known_word(&self, name: &str, other: &str) -> bool {
-        let mut texts = self.index().spellings.iter().map(|spelling| spelling.first.text);
-        has_known_word(name, other, &mut texts)
+        let texts = self.index().spellings.iter().map(|spelling| spelling.first.text);
+        self.words.get_or_init(|| WordIndex::new(texts)).has_known_word(name, other)
     }
 
     /// Lists the spellings that are one typo away from `name`, and the `suggested` one. A replaced

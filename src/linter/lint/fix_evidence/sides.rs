@@ -7,7 +7,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::base::finding::NameCandidate;
-use crate::base::model::spelling::{Typo, classify_typo, has_known_word};
+use crate::base::model::spelling::{Typo, WordIndex, classify_typo};
 use crate::base::model::version::Version;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 
@@ -17,8 +17,8 @@ pub(super) struct NameUses<'a> {
     /// By CloudProfile, with its projects and Shoots. `None` has the references to profiles.
     by_root: HashMap<(Option<ObjectId<'a>>, &'a str), usize>,
     by_object: HashMap<(ObjectId<'a>, &'a str), usize>,
-    /// The different keys and values of each defining object.
-    texts: HashMap<ObjectId<'a>, HashSet<&'a str>>,
+    /// The words in the keys and values of each defining object.
+    words: HashMap<ObjectId<'a>, WordIndex<'a>>,
 }
 
 impl<'a> NameUses<'a> {
@@ -97,14 +97,14 @@ impl<'a> NameUses<'a> {
         }
     }
 
-    /// Like [`has_known_word`], with the names in the profile.
+    /// Like [`WordIndex::has_known_word`], with the names in the profile.
     fn has_known_word(&mut self, name: &str, other: &str, definition: &Definition<'a>) -> bool {
         for object in [definition.object].into_iter().chain(definition.root) {
-            let texts = self
-                .texts
-                .entry(object.object_id())
-                .or_insert_with(|| HashSet::from_iter(list_texts(object)));
-            if has_known_word(name, other, &mut texts.iter().copied()) {
+            let words = self.words.entry(object.object_id());
+            if words
+                .or_insert_with(|| WordIndex::new(list_texts(object)))
+                .has_known_word(name, other)
+            {
                 return true;
             }
         }
