@@ -16,8 +16,7 @@ use crate::analysis::uses::maintenance_targets::{
 };
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::capability::CapabilityRow;
+use crate::gardener::capability::{ARCHITECTURE, CapabilityRow};
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::gardener::provider::lookup::Artifact;

@@ -286,7 +286,7 @@ impl IndexBuilder<'_> {
             }
             NodeKind::Sequence(items) => {
                 for &item in items {
-                    // A Kustomize patch names its object in `target`. A generator's name says nothing.
+                    // A Kustomize patch names its object in `target`. A generator's name is not that of a rendered item.
                     let (kind, map) = match tree.get(item, "target") {
                         Some(target) => (ScopeKind::Named, target.value),
                         None if tree.get(item, "literals").is_some() => (ScopeKind::Named, item),

@@ -217,6 +217,7 @@ impl Probe<'_, '_> {
             source.push(child);
         }
         let found = *source.last()?;
+        // Flux substitutes a variable only after the render.
         let is_equal = input.value(found.node) == tree.value(target)
             || input.key(found.node) == tree.key(target)
             || input.key(found.node).starts_with("${");

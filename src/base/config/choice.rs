@@ -55,7 +55,7 @@ impl RuleSelection {
         is_selected_by_name(self.for_finding(finding), &names)
     }
 
-    /// Whether a setting makes the findings of some rule errors.
+    /// Whether a setting gives any rule the severity `error`.
     pub(crate) fn has_raised_errors(&self) -> bool {
         let mut severities = self.layers.iter().flat_map(|layer| layer.severities.values());
         severities.any(|severity| *severity == Severity::Error)

@@ -123,21 +123,18 @@ pub(crate) fn differs_by_one_typo(a: &str, b: &str) -> bool {
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
-/// For each word in some names, up to two of those that have it.
-pub(crate) struct WordIndex<'t>(HashMap<&'t str, [&'t str; 2]>);
+/// The only name that has each word, or `None` if several have it.
+pub(crate) struct WordIndex<'t>(HashMap<&'t str, Option<&'t str>>);
 
 impl<'t> WordIndex<'t> {
     pub(crate) fn new(names: impl IntoIterator<Item = &'t str>) -> Self {
-        let mut by_word: HashMap<&str, [&str; 2]> = HashMap::default();
+        let mut owners = HashMap::default();
         for name in names {
             for word in split_words(name) {
-                let [first, second] = by_word.entry(word).or_insert([name; 2]);
-                if name != *first {
-                    *second = name;
-                }
+                owners.entry(word).or_insert(Some(name)).take_if(|owner| *owner != name);
             }
         }
-        Self(by_word)
+        Self(owners)
     }
 
     /// Whether a third name has a word of `name` that `other` lacks, as `m5.large` has one of
@@ -145,7 +142,7 @@ impl<'t> WordIndex<'t> {
     pub(crate) fn has_known_word(&self, name: &str, other: &str) -> bool {
         let words =
             split_words(name).filter(|word| split_words(other).all(|shared| shared != *word));
-        words.filter_map(|word| self.0.get(word)).flatten().any(|third| *third != name)
+        words.filter_map(|word| self.0.get(word)).any(|owner| *owner != Some(name))
     }
 }
 

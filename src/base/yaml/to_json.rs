@@ -66,7 +66,8 @@ impl Tree<'_> {
             && self.json == other.json
             && self.collection(id).is_some()
             && text == other.raw(other_id, other.text());
-        // The value of a block scalar also depends on the lines after it.
+        // The value of a block scalar also depends on the lines after it. A flow collection does not
+        // depend on its margin, which in JSON can be as long as the file.
         is_same
             && memchr::memchr2(b'|', b'>', text.as_bytes()).is_none()
             && (text.starts_with(['[', '{']) || self.find_margin(id) == other.find_margin(other_id))

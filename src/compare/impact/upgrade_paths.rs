@@ -205,8 +205,8 @@ fn compare_dead_ends<'a>(
             for DeadEndChange { dates, failures } in list_changes(dead_ends, failures) {
                 let by_fault = failures.into_iter().map(|(machine, fault)| (fault, machine));
                 for (fault, machines) in group_by_key(by_fault) {
-                    let machines = machines.into_iter().flatten();
-                    let names = Vec::from_iter(machines.map(|index| *new.machine_type(index).name));
+                    let names = machines.into_iter().flatten();
+                    let names = Vec::from_iter(names.map(|index| *new.machine_type(index).name));
                     // Finding causes is expensive, so the first machine type represents the rest.
                     let causes = find_causes(names.iter().copied().min());
                     let kubernetes = kubernetes.clone();

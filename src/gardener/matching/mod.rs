@@ -73,7 +73,7 @@ pub struct Matcher<'a, 't> {
     /// Many rules ask for these.
     usable_members: OnceLock<classes::ClassMembers>,
     unusable_members: OnceLock<classes::ClassMembers>,
-    /// By the time at which they are not expired.
+    /// The unexpired versions of each class, by the time that was asked for.
     unexpired_members: Memo<Time, classes::ClassMembers>,
     /// One representative of each version class, as an index into `versions`.
     version_classes: Vec<usize>,

@@ -9,6 +9,7 @@ use crate::base::model::shared_list::{Named, Referencing, SharedList};
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::references::list_global_references;
 
 /// A provider's image field names. Fields that the provider does not support are not read.
 #[derive(Debug)]
@@ -182,8 +183,7 @@ impl Named for ProviderVersion<'_> {
 
 impl Referencing for ProviderVersion<'_> {
     fn list_references(&self) -> impl Iterator<Item = &str> {
-        let of_flavors = self.flavors.iter().flat_map(|flavor| &flavor.references);
-        let global = self.references.iter().chain(of_flavors).map(|reference| *reference.value);
+        let global = list_global_references(self).map(|reference| *reference.value);
         global.chain(self.mappings().map(|mapping| *mapping.reference))
     }
 }

@@ -9,10 +9,9 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
 use crate::base::source::Place;
-use crate::linter::rules::Rule;
-use crate::linter::rules::RuleRole;
 use crate::linter::rules::provider::already_in_parent;
 use crate::linter::rules::shoot::{unknown_image_version, unknown_kubernetes_version};
+use crate::linter::rules::{Rule, RuleRole};
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
@@ -39,7 +38,7 @@ pub(crate) fn describes_request(role: RuleRole) -> bool {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
     AllFindings,
-    /// Also those errors that cpcap reports although the API server accepts the object.
+    /// All errors, whether or not the API server reports them.
     Errors,
     /// Only the rejections, including those that an unreadable value elsewhere in the object could cause.
     Rejections,

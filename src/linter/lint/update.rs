@@ -11,7 +11,7 @@ use crate::linter::suppress::anchor_findings;
 use super::{LintOutcome, LintRequest};
 
 /// Lints `new` as an update of the `files` that `is_replaced` selects, with the others as context.
-/// Sets the findings' anchors. Only the errors are complete.
+/// Sets the findings' anchors. Warnings and notes may be missing.
 pub(crate) fn lint_as_update(
     sources: &Sources,
     files: &[ParsedFile<'_>],

@@ -15,8 +15,7 @@ use crate::gardener::hardware::{
     CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex, Property,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::ProviderFlavor;
-use crate::gardener::provider::config::ProviderImages;
+use crate::gardener::provider::config::{ProviderFlavor, ProviderImages};
 use crate::gardener::provider::is_built_in;
 
 /// What decides the labels, besides the profile itself.

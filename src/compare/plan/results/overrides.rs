@@ -26,7 +26,7 @@ pub(crate) struct VersionExtension<'a> {
     pub date: Time,
     /// The Shoots that run the version and use the profile.
     pub reached: BTreeSet<String>,
-    /// Those of them that an automatic update takes off the version all the same.
+    /// The Shoots in `reached` that an automatic update moves to another version anyway.
     pub updated: BTreeSet<String>,
     /// The project's Shoots that run the version, but have an earlier date from another profile.
     pub missed: BTreeSet<(Time, String)>,

@@ -22,8 +22,7 @@ use crate::gardener::capability::{
     BitLayout, CapabilityRow, RowCache, Vocabulary, WorkerRequirements,
 };
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::config::ProviderImage;
-use crate::gardener::provider::config::{ProviderImages, ProviderVersion};
+use crate::gardener::provider::config::{ProviderImage, ProviderImages, ProviderVersion};
 
 pub(crate) use crate::gardener::provider::candidate::{
     FlavorCandidate, by_architecture, flavors, legacy_format,
