@@ -31,6 +31,7 @@ pub(crate) mod short_strings;
 pub(crate) mod sort;
 pub(crate) mod source;
 pub(crate) mod spreadsheet;
+pub(crate) mod text;
 pub(crate) mod threads;
 #[doc(hidden)]
 pub(crate) mod yaml;

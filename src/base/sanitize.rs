@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use crate::base::secrets::hide_logins;
-use crate::base::source::is_invisible_or_control;
+use crate::base::text::is_invisible_or_control;
 
 /// Escapes unsafe characters, keeping line breaks and tabs.
 pub(crate) fn escape_text(text: &str) -> Cow<'_, str> {

@@ -7,7 +7,7 @@ use std::io::{self, Write};
 
 use clap::ArgMatches;
 
-use crate::base::source::is_invisible_or_control;
+use crate::base::text::is_invisible_or_control;
 use crate::host::{Exit, Io};
 
 /// The formats that can have colours and hyperlinks.

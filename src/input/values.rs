@@ -10,7 +10,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
 use crate::base::release::GardenerRelease;
-use crate::base::source::LONGEST;
+use crate::base::text::LONGEST;
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
 use crate::host::{CliError, CliResult};

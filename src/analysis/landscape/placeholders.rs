@@ -4,7 +4,8 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cron::CronExpression;
 use crate::base::model::name;
 use crate::base::model::path::{FieldPath, Path};
-use crate::base::source::{Place, Source, Span, Substitution};
+use crate::base::source::{Place, Source, Span};
+use crate::base::text::Substitution;
 use crate::base::yaml::{NodeId, NodeValue, Tree, find_placeholders, replace_placeholders};
 
 /// How to get the values behind placeholders checked.

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::base::model::object::{self, DocumentContent};
 use crate::base::sort::StableSort as _;
-use crate::base::source::{Source, Span, Substitution};
+use crate::base::source::{Source, Span};
+use crate::base::text::Substitution;
 use crate::base::yaml::{self, YamlDocument};
 
 /// The template syntax found in a file.
@@ -32,7 +33,7 @@ pub(super) fn read_documents(source: &Source) -> Vec<YamlDocument<'_>> {
         }
         DocumentContent::Unknown(_) | DocumentContent::List(_) => false,
     };
-    yaml::accept_placeholders(yaml::read_source(source), text, source.substitution, &|document| {
+    yaml::accept_placeholders(source.read_documents(), text, source.substitution, &|document| {
         let contents = object::classify_document(&document.tree, text);
         !contents.is_empty() && contents.iter().all(is_known)
     })

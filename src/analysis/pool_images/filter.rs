@@ -9,7 +9,6 @@ use crate::analysis::messages::{quoted, suggest_alternatives};
 use crate::analysis::uses::{UsageIndex, UsageKind};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::gardener::matching::NamePattern;
-use crate::gardener::provider::lookup::references::list_global_references;
 
 /// A pool must meet all conditions.
 pub(crate) struct PoolFilter<'f> {
@@ -124,7 +123,7 @@ fn has_provider_image<'a>(
     };
     let images = part.config.images.iter().chain(&part.config.of_regions);
     images.flat_map(|image| image.versions.iter()).any(|version| {
-        list_global_references(version).any(|reference| pattern.matches(*reference.value))
+        version.global_references().any(|reference| pattern.matches(*reference.value))
             || version.mappings().any(|mapping| pattern.matches(*mapping.reference))
     })
 }

@@ -8,7 +8,7 @@ use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::rendering::{DataExtent, DataFile, TextSelector};
 use crate::base::source::{Source, Span};
-use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree, YamlDocument};
+use crate::base::yaml::{NodeId, NodeKind, Style, Tree, YamlDocument};
 
 /// The fields of a kustomization that have inline patches.
 const INLINE_PATCHES: [&[&str]; 3] = [
@@ -57,7 +57,7 @@ pub(crate) struct ParsedData<'s> {
 
 impl<'s> ParsedData<'s> {
     pub(crate) fn new(source: &'s Source) -> Self {
-        Self { source, documents: yaml::read(source.text()), blocks: OnceCell::new() }
+        Self { source, documents: source.read_documents(), blocks: OnceCell::new() }
     }
 
     /// `is_helm` says which renderer gets the file.
@@ -176,7 +176,7 @@ impl<'s> ParsedData<'s> {
     }
 
     fn read_blocks(&self) -> &[YamlDocument<'s>] {
-        self.blocks.get_or_init(|| yaml::read(yaml::isolate_blocks(self.source)))
+        self.blocks.get_or_init(|| self.source.blocks().read_documents())
     }
 }
 

@@ -72,7 +72,7 @@ impl<'s> FileCache<'s> {
     }
 
     pub(super) fn documents(&self, file: FileId) -> Rc<Vec<YamlDocument<'s>>> {
-        self.documents.get(file, || yaml::read_source(self.sources.get(file)))
+        self.documents.get(file, || self.sources.get(file).read_documents())
     }
 
     /// Parses a text that is made from a source, such as one with markers.
@@ -99,7 +99,7 @@ impl<'s> FileCache<'s> {
     ) -> Option<T> {
         let source = self.sources.get(place.file);
         if source.text().contains('|') {
-            let blocks = self.parse_derived(yaml::isolate_blocks(source));
+            let blocks = self.parse_derived(source.blocks().text());
             let contains = |tree: &&Tree<'s>| {
                 let root = tree.root().filter(|root| tree.is_collection(*root));
                 root.is_some_and(|root| tree.span(root).range().contains(&place.span.range().start))

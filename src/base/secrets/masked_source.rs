@@ -12,7 +12,8 @@ use super::template_code::list_code;
 use super::unknown_values::{FileKind, find_unknown_values, subtract_ranges};
 use super::{HIDDEN, SecretSpans};
 use crate::base::model::schema::resembles_field;
-use crate::base::source::{KnownSecrets, Source, Span};
+use crate::base::source::{Source, Span};
+use crate::base::text::KnownSecrets;
 
 pub(crate) struct MaskedSource<'s> {
     source: &'s Source,

@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use super::HIDDEN;
 use super::keys::is_public_section;
-use crate::base::source::{FileId, KnownSecrets, Source, Sources};
+use crate::base::source::{FileId, Source, Sources};
+use crate::base::text::KnownSecrets;
 use crate::base::yaml;
 
 impl Sources {

@@ -12,7 +12,7 @@ use super::forms::is_harmless;
 use super::prefilter::may_hold_secrets;
 use super::values::{enter_items, identify};
 use super::{Scope, Secrecy, ValueContext};
-use crate::base::source::known_secrets::MIN_SEARCHED_LENGTH;
+use crate::base::text::MIN_SEARCHED_LENGTH;
 use crate::base::yaml;
 
 /// A shorter part of an encoded text would be found by chance.

@@ -1,13 +1,12 @@
-//! Source files, byte spans, and lazily computed lines and columns.
+//! Source files, with lazily computed lines and columns.
 
+mod documents;
 mod field_evidence;
 mod helm_feature;
 mod helm_origin;
-pub(crate) mod known_secrets;
 mod line_origins;
 pub(crate) mod rendering;
 mod revisions;
-mod substitution;
 pub(crate) mod units;
 
 use std::cmp::Reverse;
@@ -20,87 +19,14 @@ use crate::base::encoding::FileEncoding;
 use crate::base::field_evidence::FieldEvidence;
 use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::GardenerRelease;
-use crate::base::yaml::DocumentCache;
+use crate::base::text::{KnownSecrets, Substitution};
 
+use documents::ParsedText;
+
+pub use crate::base::text::Span;
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
-pub(crate) use known_secrets::KnownSecrets;
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
-pub(crate) use substitution::Substitution;
-
-/// A half-open byte range in a source file.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Span {
-    /// Offset of the first byte.
-    pub start: u32,
-    /// Offset just after the last byte.
-    pub end: u32,
-}
-
-/// The offset bit that marks a span as belonging to another file. See [`Span::elsewhere`].
-const OTHER_FILE_BIT: u32 = 1 << 31;
-
-/// The maximum size of a source file, in bytes.
-pub(crate) const LONGEST: u32 = OTHER_FILE_BIT - 1;
-
-impl Span {
-    /// Creates a span. Offsets saturate at `LONGEST`; callers reject larger files.
-    #[must_use]
-    pub fn new(start: usize, end: usize) -> Self {
-        let clamp = |offset: usize| u32::try_from(offset).unwrap_or(LONGEST).min(LONGEST);
-        Self { start: clamp(start), end: clamp(end) }
-    }
-
-    /// Marks the span as belonging to another file. In a merged NamespacedCloudProfile, this
-    /// identifies the values inherited from the parent. A marked span is out of range in every
-    /// file.
-    #[must_use]
-    pub const fn elsewhere(self) -> Self {
-        Self { start: self.start | OTHER_FILE_BIT, end: self.end | OTHER_FILE_BIT }
-    }
-
-    /// Whether the span was marked by [`Span::elsewhere`].
-    #[must_use]
-    pub const fn is_elsewhere(self) -> bool {
-        self.start & OTHER_FILE_BIT != 0
-    }
-
-    /// Removes the mark of [`Span::elsewhere`].
-    #[must_use]
-    pub const fn unmarked(self) -> Self {
-        Self { start: self.start & !OTHER_FILE_BIT, end: self.end & !OTHER_FILE_BIT }
-    }
-
-    /// An empty span, which points between two bytes.
-    #[must_use]
-    pub fn at(offset: usize) -> Self {
-        Self::new(offset, offset)
-    }
-
-    /// The span as a range that slices a text.
-    #[must_use]
-    pub fn range(self) -> std::ops::Range<usize> {
-        self.start as usize..self.end as usize
-    }
-
-    /// The length of the span in bytes.
-    #[must_use]
-    pub fn len(self) -> usize {
-        self.end.saturating_sub(self.start) as usize
-    }
-
-    /// Whether the span covers no byte.
-    #[must_use]
-    pub fn is_empty(self) -> bool {
-        self.end <= self.start
-    }
-
-    /// The smallest span that covers both.
-    #[must_use]
-    pub fn to(self, other: Self) -> Self {
-        Self { start: self.start.min(other.start), end: self.end.max(other.end) }
-    }
-}
 
 /// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -164,10 +90,7 @@ pub struct Source {
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
-    /// Caches [`crate::base::yaml::read_source`].
-    pub(crate) documents: DocumentCache,
-    /// Caches [`crate::base::yaml::isolate_blocks`].
-    pub(crate) blocks: OnceLock<String>,
+    parsed: Arc<ParsedText>,
     /// Caches [`Source::may_hold_secrets`].
     pub(super) has_sensitive_words: OnceLock<bool>,
     /// Caches the names that the profiles in this file define.
@@ -790,35 +713,6 @@ impl Sources {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.files.is_empty()
-    }
-}
-
-/// Whether a character is a control, bidirectional or invisible character, or looks like a space
-/// without being one.
-pub(crate) fn is_invisible_or_control(character: char) -> bool {
-    match character {
-        ' '..='~' | '\n' | '\t' => false,
-        // Spaces that YAML does not treat as whitespace.
-        '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => {
-            true
-        }
-        '\u{ad}'
-        | '\u{34f}'
-        | '\u{61c}'
-        | '\u{115f}'..='\u{1160}'
-        | '\u{17b4}'..='\u{17b5}'
-        | '\u{180b}'..='\u{180f}'
-        | '\u{200b}'..='\u{200f}'
-        | '\u{2028}'..='\u{202e}'
-        | '\u{2060}'..='\u{206f}'
-        | '\u{3164}'
-        | '\u{feff}'
-        | '\u{ffa0}'
-        | '\u{fff0}'..='\u{fffb}'
-        | '\u{1bca0}'..='\u{1bca3}'
-        | '\u{1d173}'..='\u{1d17a}'
-        | '\u{e0000}'..='\u{e0fff}' => true,
-        _ => character.is_control(),
     }
 }
 

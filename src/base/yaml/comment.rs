@@ -2,7 +2,7 @@
 //! spans.
 
 use super::{NodeId, NodeKind, Style, Tree, YamlDocument};
-use crate::base::source::Span;
+use crate::base::text::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Comment {

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 
 use serde_json::Value as Json;
 
-use crate::base::source::Span;
+use crate::base::text::Span;
 use crate::base::yaml::tree::{NodeId, NodeKind, NodeValue, Style, Tree};
 
 /// A step of the path of a [`ValueEdit`].

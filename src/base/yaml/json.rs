@@ -8,7 +8,7 @@ use super::resolve::{ResolvedScalar, json_literal};
 use super::tree::{NodeId, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, YamlDocument, merge};
 use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
+use crate::base::text::Span;
 
 /// Whether kubectl tries to parse `text` as JSON first.
 pub(crate) fn looks_like_json(text: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Finds the path from a document's root to a byte offset.
 
-use crate::base::source::Span;
+use crate::base::text::Span;
 
 use super::{NodeId, NodeKind, Tree};
 

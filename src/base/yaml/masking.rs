@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::tree::{NodeKind, Style};
 use super::{YamlDocument, placeholder, template};
-use crate::base::source::{Span, Substitution};
+use crate::base::text::{Span, Substitution};
 
 /// The Go template actions that `end` closes.
 const BLOCK_ACTIONS: [&str; 5] = ["block", "define", "if", "range", "with"];
@@ -39,7 +39,7 @@ pub(crate) fn accept_placeholders<'s>(
     if level >= Substitution::Expressions && !documents.iter().all(YamlDocument::readable) {
         let masked = MaskedText::new(text, level);
         let parsed = (!masked.masks.is_empty()).then(|| super::read(&masked.text));
-        for candidate in parsed.into_iter().flatten() {
+        for mut candidate in parsed.into_iter().flatten() {
             let position =
                 documents.binary_search_by_key(&candidate.span, |document| document.span);
             let Some(broken) = position.ok().map(|position| &mut documents[position]) else {
@@ -48,15 +48,9 @@ pub(crate) fn accept_placeholders<'s>(
             if broken.readable() || !masked.has_only_values(&candidate) {
                 continue;
             }
-            let restored = YamlDocument {
-                index: broken.index,
-                span: candidate.span,
-                tree: candidate.tree.with_text(text, &|span| overlaps(&masked.masks, span)),
-                problems: candidate.problems,
-                json: candidate.json,
-                incomplete: candidate.incomplete,
-                quick: candidate.quick,
-            };
+            let tree = std::mem::take(&mut candidate.tree);
+            let tree = tree.with_text(text, &|span| overlaps(&masked.masks, span));
+            let restored = YamlDocument { index: broken.index, ..candidate.with_tree(tree) };
             if accepts(&restored) {
                 *broken = restored;
             }

@@ -4,7 +4,6 @@
 mod alias;
 mod blocks;
 mod build;
-mod cache;
 mod comment;
 mod copy;
 mod decode;
@@ -33,7 +32,6 @@ mod write;
 mod tests;
 
 pub(crate) use blocks::isolate_blocks;
-pub(crate) use cache::{DocumentCache, read_source};
 pub(crate) use comment::{Comment, all_comments, comments};
 pub(crate) use copy::EditStep;
 pub use decode::decode_text;
@@ -61,7 +59,7 @@ pub use write::write;
 pub(crate) use write::{AnnotationStep, annotate};
 
 use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
+use crate::base::text::Span;
 
 /// One YAML or JSON document.
 #[derive(Debug, PartialEq)]
@@ -99,6 +97,29 @@ impl<'s> YamlDocument<'s> {
             json: false,
             incomplete: true,
             quick: false,
+        }
+    }
+
+    /// Drops the reference to the text, so that the document can be stored beside it.
+    pub(crate) fn detach(mut self) -> YamlDocument<'static> {
+        let tree = std::mem::take(&mut self.tree);
+        self.with_tree(tree.move_to(""))
+    }
+
+    /// Borrows a detached document. `text` is what it was parsed from.
+    pub(crate) fn attach(&'s self, text: &'s str) -> Self {
+        self.with_tree(self.tree.borrow_for(text))
+    }
+
+    fn with_tree<'t>(&self, tree: Tree<'t>) -> YamlDocument<'t> {
+        YamlDocument {
+            index: self.index,
+            span: self.span,
+            tree,
+            problems: self.problems.clone(),
+            json: self.json,
+            incomplete: self.incomplete,
+            quick: self.quick,
         }
     }
 

@@ -6,7 +6,7 @@ use memchr::memmem;
 
 use super::template::{self, TemplateEngine};
 use super::tree::{NodeId, NodeKind, Tree};
-use crate::base::source::{Span, Substitution};
+use crate::base::text::{Span, Substitution};
 
 /// The maximum length of the name in a marker.
 const LONGEST_NAME: usize = 64;

@@ -1,7 +1,7 @@
 //! Syntax problems and their locations.
 
 use super::TextError;
-use crate::base::source::Span;
+use crate::base::text::Span;
 
 /// A problem found while parsing.
 #[derive(Clone, Debug, PartialEq)]

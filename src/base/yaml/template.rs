@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::source::Span;
+use crate::base::text::Span;
 
 /// The kind of template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use super::resolve::may_be_typed;
 use crate::base::short_strings::bytes_equal;
-use crate::base::source::{KnownSecrets, Span, Substitution};
+use crate::base::text::{KnownSecrets, Span, Substitution};
 
 /// A node of one [`Tree`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -5,7 +5,7 @@ use serde_json::Value as Json;
 
 use super::{NodeId, Tree, YamlDocument, read};
 use crate::base::sort::StableSort as _;
-use crate::base::source::is_invisible_or_control;
+use crate::base::text::is_invisible_or_control;
 
 /// A step from a collection to one of its values.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,7 +9,6 @@ use crate::base::model::shared_list::{Named, Referencing, SharedList};
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::references::list_global_references;
 
 /// A provider's image field names. Fields that the provider does not support are not read.
 #[derive(Debug)]
@@ -183,7 +182,7 @@ impl Named for ProviderVersion<'_> {
 
 impl Referencing for ProviderVersion<'_> {
     fn list_references(&self) -> impl Iterator<Item = &str> {
-        let global = list_global_references(self).map(|reference| *reference.value);
+        let global = self.global_references().map(|reference| *reference.value);
         global.chain(self.mappings().map(|mapping| *mapping.reference))
     }
 }
@@ -275,6 +274,11 @@ impl<'t> ProviderVersion<'t> {
         let flavors = self.flavors.iter().enumerate();
         let flavor_lists = flavors.map(|(index, flavor)| (Some(index), flavor.regions.as_slice()));
         std::iter::once((None, self.regions.as_slice())).chain(flavor_lists)
+    }
+
+    /// The references that apply to every region, in both formats.
+    pub(crate) fn global_references(&self) -> impl Iterator<Item = &ImageReference<'t>> {
+        self.references.iter().chain(self.flavors.iter().flat_map(|flavor| &flavor.references))
     }
 
     /// All region mappings, in both formats.

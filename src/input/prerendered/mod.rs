@@ -7,7 +7,8 @@ mod pairing;
 use std::path::Path;
 
 use crate::base::coverage::UNREAD_EDIT;
-use crate::base::source::{InputGap, Source, Sources, Substitution};
+use crate::base::source::{InputGap, Source, Sources};
+use crate::base::text::Substitution;
 use crate::compare::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
 use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};

@@ -8,7 +8,6 @@ use crate::analysis::probes::{InsertionMistake, explain_failure, find_broken_ins
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::rendering::{DataFile, Rendering};
 use crate::base::source::{FileId, Sources};
-use crate::base::yaml;
 use crate::linter::rules::yaml::{duplicate_key, ignored_content};
 use crate::linter::suppress::anchor_findings;
 
@@ -73,7 +72,7 @@ fn parse_embedded<'s>(
     if spans.is_empty() {
         return None;
     }
-    let mut file = parse_text(data.file, source, yaml::isolate_blocks(source));
+    let mut file = parse_text(data.file, source, source.blocks().text());
     file.documents.retain(|document| spans.contains(&document.span));
     Some(file)
 }

@@ -9,7 +9,8 @@ use crate::base::message::Message;
 use crate::base::secrets::{
     FileKind, HIDDEN, LocatedValue, Secrecy, ValueContext, find_unknown_values, hide_logins,
 };
-use crate::base::source::{KnownSecrets, Span};
+use crate::base::source::Span;
+use crate::base::text::KnownSecrets;
 
 /// A list of findings that accepts none without masking it.
 #[derive(Debug)]

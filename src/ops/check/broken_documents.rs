@@ -11,7 +11,8 @@ use crate::analysis::neighbors::object::list_objects;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{Sources, Substitution};
+use crate::base::source::Sources;
+use crate::base::text::Substitution;
 use crate::base::yaml;
 use crate::linter::lint;
 

@@ -19,7 +19,7 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 
 use crate::base::sanitize::escape_line;
-use crate::base::source::is_invisible_or_control;
+use crate::base::text::is_invisible_or_control;
 use crate::output::html::render_message;
 
 pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};

@@ -17,7 +17,8 @@ use std::fmt;
 use std::io::{self, BufReader, Read};
 
 use crate::base::deployment::OwnedObjectKey;
-use crate::base::source::{FilePosition, LONGEST, LineColumn, Source};
+use crate::base::source::{FilePosition, LineColumn, Source};
+use crate::base::text::LONGEST;
 use crate::base::yaml::{self, TextError};
 
 pub(crate) use copies::{KnownRevisions, merge_files};

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use granit_parser::{Event, Parser};
 
 use super::{ParseFailure, RepairSet, TreeBuilder};
-use crate::base::source::Span;
+use crate::base::text::Span;
 use crate::base::yaml::tree::{Node, NodeKind, Style};
 use crate::base::yaml::{ProblemKind, YamlDocument, alias, merge, portable, tokens};
 

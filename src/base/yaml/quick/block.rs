@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::scalar::is_blank;
 use super::{ExpectedNode, FallbackReason, FastParser, LONGEST_KEY};
-use crate::base::source::Span;
+use crate::base::text::Span;
 use crate::base::yaml::tree::{Anchor, Style};
 use crate::base::yaml::{ProblemKind, SyntaxProblem, tokens};
 

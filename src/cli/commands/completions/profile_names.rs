@@ -17,7 +17,6 @@ use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::manifests::{PROFILE_KINDS, read_manifests};
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::gardener::matching::NamePattern;
-use crate::gardener::provider::lookup::references::list_global_references;
 use crate::host::Io;
 use crate::input::exports::ExportSample;
 use crate::input::flags::InputArgs;
@@ -93,7 +92,7 @@ impl ProfileList {
                 let part = extension.and_then(|extension| extension.part);
                 let mut names = Vec::new();
                 for (_, _, version) in part.iter().flat_map(|part| part.config.entries()) {
-                    let global = list_global_references(version).map(|reference| *reference.value);
+                    let global = version.global_references().map(|reference| *reference.value);
                     let regional = version.mappings().map(|mapping| *mapping.reference);
                     names.extend(global.chain(regional).map(|name| (name, *version.version)));
                 }

@@ -10,7 +10,7 @@ use crate::analysis::messages::{describe_object, join_with_and, truncate_list};
 use crate::base::coverage::{CoverageGap, PLACEHOLDER, UNCHANGED_PLACEHOLDER};
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::path::FieldPath;
-use crate::base::source::Substitution;
+use crate::base::text::Substitution;
 use crate::compare::plan::fields::field_edits::list_value_edits;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::ObjectPair;

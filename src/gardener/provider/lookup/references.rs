@@ -87,14 +87,6 @@ pub(crate) fn list_references<'t>(
     uses
 }
 
-/// The references that apply to every region.
-pub(crate) fn list_global_references<'v, 't>(
-    version: &'v ProviderVersion<'t>,
-) -> impl Iterator<Item = &'v ImageReference<'t>> {
-    let of_flavors = version.flavors.iter().flat_map(|flavor| &flavor.references);
-    version.references.iter().chain(of_flavors)
-}
-
 /// Whether two versions differ in more than a suffix. Variants of a release can share an image.
 pub(crate) fn are_different_releases(first: &str, second: &str) -> bool {
     let parse =

@@ -11,7 +11,8 @@ use crate::analysis::embedded::{extract_manifests, string_field};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
-use crate::base::source::{Source, Sources, Substitution};
+use crate::base::source::{Source, Sources};
+use crate::base::text::Substitution;
 use crate::base::yaml::{self, YamlDocument};
 use crate::input::landscapes::files::hunks::first_word;
 use crate::input::landscapes::files::mentions::{

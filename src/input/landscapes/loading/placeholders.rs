@@ -8,7 +8,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
 use crate::base::model::object::GROUP;
-use crate::base::source::Substitution;
+use crate::base::text::Substitution;
 use crate::base::yaml;
 use crate::input::landscapes::files::content::{
     has_only_objects, is_documentation, names_gardener_kind, read_documents,

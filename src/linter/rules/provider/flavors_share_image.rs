@@ -5,7 +5,6 @@ use crate::gardener::flavor_map::shared_images::{
 use crate::gardener::flavor_map::succession::{Succession, have_same_major};
 use crate::gardener::matching::IndexedImageVersion;
 use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::lookup::references::list_global_references;
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
@@ -53,7 +52,7 @@ fn may_repeat_reference(entry: &ProviderVersion<'_>) -> bool {
     if entry.flavors.len() < 2 {
         return false;
     }
-    let global = list_global_references(entry).map(|reference| *reference.value);
+    let global = entry.global_references().map(|reference| *reference.value);
     let references = global.chain(entry.mappings().map(|mapping| *mapping.reference));
     let digest = |reference: &str| match reference.as_bytes().last_chunk() {
         Some(tail) => u64::from_be_bytes(*tail),

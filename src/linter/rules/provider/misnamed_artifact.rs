@@ -3,7 +3,6 @@ use std::collections::{HashMap, HashSet};
 use crate::base::model::schema::extensions::local;
 use crate::base::model::version::Version;
 use crate::gardener::provider::config::{ImageReference, ProviderVersion};
-use crate::gardener::provider::lookup::references::list_global_references;
 use crate::linter::rules::provider::{entry_path, named_capabilities};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
@@ -101,7 +100,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 fn list_names<'v, 't>(
     entry: &'v ProviderVersion<'t>,
 ) -> impl Iterator<Item = (&'v ImageReference<'t>, Version<'t>)> {
-    list_global_references(entry)
+    entry
+        .global_references()
         .filter_map(|reference| Some((reference, Version::parse(*entry.version)?)))
 }
 

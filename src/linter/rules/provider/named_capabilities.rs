@@ -8,7 +8,6 @@ use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
 use crate::gardener::hardware::{CapabilityMeaning, Property};
 use crate::gardener::provider::azure::NETWORKING;
 use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::lookup::references::list_global_references;
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
@@ -206,7 +205,7 @@ fn find_common_words(view: &ProviderConfigView<'_>, image: &str) -> HashSet<Stri
         .config
         .entries()
         .filter(|(_, other, _)| *other.name == image)
-        .flat_map(|(_, _, entry)| list_global_references(entry))
+        .flat_map(|(_, _, entry)| entry.global_references())
         .filter(|reference| !reference.value.is_empty())
         .map(|reference| traits::words(*reference.value).collect::<HashSet<_>>())
         .reduce(|common, words| &common & &words)

@@ -17,7 +17,6 @@ use crate::compare::verdict::{Assessment, GapSubject, ItemContent, LikelyMistake
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
@@ -282,7 +281,9 @@ pub(super) fn find_empty_regions(
             regions.filter(|(_, region)| !known.contains(*region.name)).collect();
         let entries = || artifacts.config.entries().map(|(_, _, entry)| entry);
         if added.is_empty()
-            || entries().flat_map(list_global_references).any(|image| !image.value.is_empty())
+            || entries()
+                .flat_map(ProviderVersion::global_references)
+                .any(|image| !image.value.is_empty())
         {
             continue;
         }

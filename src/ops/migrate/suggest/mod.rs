@@ -16,7 +16,6 @@ use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::traits;
 use crate::gardener::hardware::{BOOT_PROPERTIES, BootProperty};
 use crate::gardener::provider::azure::ACCELERATED;
-use crate::gardener::provider::lookup::references::list_global_references;
 
 /// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
 /// be `supported`, so they usually differ.
@@ -184,7 +183,7 @@ fn suggest_boot_properties(
 ) {
     let part = context.extension.and_then(|extension| extension.part.as_ref());
     let names = part.iter().flat_map(|part| part.config.entries()).flat_map(|(_, image, entry)| {
-        let references = list_global_references(entry).map(|reference| *reference.value);
+        let references = entry.global_references().map(|reference| *reference.value);
         references.chain([*image.name, *entry.version])
     });
     let words: BTreeSet<String> = names.flat_map(traits::words).collect();

@@ -16,7 +16,8 @@ use crate::base::config::risk::{RISK_NAMES, RiskKind};
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::revisions::Revisions;
-use crate::base::source::{KnownSecrets, Place, Sources};
+use crate::base::source::{Place, Sources};
+use crate::base::text::KnownSecrets;
 use crate::compare::impact::{
     Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope, ShootRisk,
 };

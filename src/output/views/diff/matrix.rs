@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use super::flavors::describe_flavor_transition;
 use super::messages::artifact_transition;
 use crate::analysis::messages::{group_by_key, image_version};
-use crate::base::source::KnownSecrets;
+use crate::base::text::KnownSecrets;
 use crate::compare::impact::{FlavorEffect, Impact, ImpactKind};
 
 /// The combinations of machine type and image version that a change affects.

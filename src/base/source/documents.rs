@@ -1,0 +1,29 @@
+//! Lets all readers of a source share one parse.
+
+use std::sync::OnceLock;
+
+use super::Source;
+use crate::base::yaml::{self, YamlDocument};
+
+#[derive(Debug, Default)]
+pub(super) struct ParsedText {
+    /// They have no reference to the text.
+    documents: OnceLock<Box<[YamlDocument<'static>]>>,
+    blocks: OnceLock<Box<Source>>,
+}
+
+impl Source {
+    /// Like [`yaml::read`], but parses the text only once.
+    pub(crate) fn read_documents(&self) -> Vec<YamlDocument<'_>> {
+        let text = self.text();
+        let parse = || yaml::read(text).into_iter().map(YamlDocument::detach).collect();
+        let documents = self.parsed.documents.get_or_init(parse);
+        documents.iter().map(|document| document.attach(text)).collect()
+    }
+
+    /// Returns the result of [`yaml::isolate_blocks`] as a source of its own.
+    pub(crate) fn blocks(&self) -> &Self {
+        let isolate = || Box::new(Self::new("", yaml::isolate_blocks(self.text())));
+        self.parsed.blocks.get_or_init(isolate)
+    }
+}
