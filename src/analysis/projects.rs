@@ -81,7 +81,7 @@ impl Projects {
 /// Returns the non-empty string at a path of keys.
 fn string_at(tree: &Tree<'_>, node: NodeId, path: &[&str]) -> Option<String> {
     let (last, parents) = path.split_last()?;
-    let map = parents.iter().try_fold(node, |map, key| Some(tree.get(map, key)?.value))?;
+    let map = tree.follow(node, parents)?;
     let text = string_field(tree, map, last)?;
     (!text.is_empty()).then(|| text.to_owned())
 }

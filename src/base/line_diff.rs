@@ -4,6 +4,7 @@
 //! therefore split at lines that occur once on each side, and only the pieces are diffed.
 
 use std::collections::{HashMap, HashSet};
+use std::ops::Range;
 
 use similar::{Algorithm, ChangeTag, DiffTag, capture_diff_slices};
 
@@ -22,6 +23,34 @@ pub(crate) fn diff_lines<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<DiffLine<'
     let mut lines = Vec::new();
     diff_piece(old, new, 0, &mut lines);
     lines
+}
+
+/// Lines that were replaced, as indices into both sides.
+#[derive(Clone, Debug)]
+pub(crate) struct Hunk {
+    pub old: Range<usize>,
+    pub new: Range<usize>,
+}
+
+pub(crate) fn list_hunks(old: &[&str], new: &[&str]) -> Vec<Hunk> {
+    let mut hunks = Vec::new();
+    let mut run = Hunk { old: 0..0, new: 0..0 };
+    let is_equal = |line: &DiffLine<'_>| line.0 == ChangeTag::Equal;
+    for lines in diff_lines(old, new).chunk_by(|left, right| is_equal(left) == is_equal(right)) {
+        let count_without = |tag| lines.iter().filter(|line| line.0 != tag).count();
+        run.old = run.old.end..run.old.end + count_without(ChangeTag::Insert);
+        run.new = run.new.end..run.new.end + count_without(ChangeTag::Delete);
+        hunks.extend((!is_equal(&lines[0])).then(|| run.clone()));
+    }
+    hunks
+}
+
+/// Returns the new index of a line, unless it has changed.
+pub(crate) fn follow_line(hunks: &[Hunk], line: usize) -> Option<usize> {
+    match hunks[..hunks.partition_point(|hunk| hunk.old.start <= line)].last() {
+        Some(hunk) => Some(hunk.new.end + line.checked_sub(hunk.old.end)?),
+        None => Some(line),
+    }
 }
 
 fn diff_piece<'a>(old: &[&'a str], new: &[&'a str], depth: usize, lines: &mut Vec<DiffLine<'a>>) {

@@ -46,7 +46,8 @@ pub(crate) use restructure::{
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
 pub(crate) use transfer::{
-    FileTexts, SourceEdit, Transfer, TransferObstacle, ValueOrigin, apply_source_edits,
-    changed_paths, first_difference, input_files, is_template, renamed_paths, replaced_paths,
+    FileTexts, SourceEdit, Transfer, TransferObstacle, UnresolvedChange, ValueOrigin,
+    apply_source_edits, changed_paths, first_difference, input_files, is_template, renamed_paths,
+    replaced_paths,
 };
 pub(crate) use unified_diff::unified_diff;

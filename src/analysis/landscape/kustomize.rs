@@ -30,11 +30,8 @@ pub(crate) fn listed_patches(
     text: &str,
     documents: &[YamlDocument<'_>],
 ) -> BTreeSet<String> {
-    let (directory, base) = split_path(path);
     let mut files = BTreeSet::new();
-    if !KUSTOMIZATION_FILE_NAMES.contains(&base) {
-        return files;
-    }
+    let Some(directory) = find_directory(path) else { return files };
     for document in documents {
         let tree = &document.tree;
         let Some(root) = tree.root() else { continue };
@@ -53,7 +50,7 @@ pub(crate) fn listed_patches(
 }
 
 /// Joins two paths and removes `.` and `..` components.
-fn join_paths(directory: &str, path: &str) -> String {
+pub(crate) fn join_paths(directory: &str, path: &str) -> String {
     let root = if directory.starts_with('/') { "/" } else { "" };
     let mut parts: Vec<&str> = Vec::new();
     for part in directory.split('/').chain(path.split('/')) {
@@ -122,6 +119,11 @@ pub(super) fn find_directive(
 /// Drops the unknown-field errors that directives cause.
 pub(super) fn remove_directive_problems(problems: &mut Vec<ShapeProblem>) {
     problems.retain(|problem| !matches!(&problem.kind, ShapeKind::UnknownField { name, .. } if is_directive(name)));
+}
+
+/// Returns the directory of a kustomization, and `None` for any other file.
+pub(crate) fn find_directory(path: &str) -> Option<&str> {
+    is_kustomization(path).then(|| split_path(path).0)
 }
 
 pub(crate) fn is_kustomization(path: &str) -> bool {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::markers::render_marked_strings;
 use super::outcome::Outcome;
 use super::question::{Answer, Questioner, Scope, read_output};
-use super::reading::InputReader;
+use super::reading::list_new_suspicions;
 use super::suspicions::{Suspicion, hide_key};
 use super::texts::is_object;
 use super::vocabulary::collect_template_words;
@@ -110,7 +110,7 @@ impl<'q, 's> Search<'q, 's> {
         let Questioner { rendering, sources, .. } = *self.questioner;
         let entry = Place { span: key.extent, ..key.place };
         // An alias takes a string to an object, whatever its key is called.
-        let may_have_anchor = sources.get(entry.file).slice(entry.span).contains('&');
+        let may_have_anchor = sources.slice(entry).contains('&');
         key.is_about_unread_text()
             && entry != key.place
             && !may_have_anchor
@@ -150,14 +150,13 @@ struct UnreadKey {
 }
 
 pub(super) fn find_mistakes(sources: &Sources, marked: &[MarkedRenders]) -> Vec<InputMistake> {
-    let mut reader = InputReader::new(sources);
     let mut questioners = Vec::new();
     let mut mistakes = Vec::new();
     let mut undecided = Vec::new();
     let mut keys = BTreeMap::new();
     for (position, rendering) in sources.renderings.iter().enumerate() {
         let mut questioner = Questioner::new(rendering, sources);
-        let mut suspicions = reader.list_new_suspicions(rendering);
+        let mut suspicions = list_new_suspicions(rendering, sources);
         suspicions.retain(|suspicion| suspicion.kind != InputMistakeKind::ScalarForList);
         let search = Search::run(&mut questioner, &marked[position], Trial::Correct, suspicions);
         let Search { effective, undecided: open, .. } = search;
@@ -262,12 +261,12 @@ fn find_correction(
 
 /// Returns the mistake without which a failing source renders.
 pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Option<InputMistake> {
-    let mut suspicions = InputReader::new(sources).list_new_suspicions(rendering);
+    let mut suspicions = list_new_suspicions(rendering, sources);
     suspicions.retain(|suspicion| suspicion.scalar.is_none());
     // Without an output to compare with, many keys look unread. The renders go to the best suspicions.
     let words = collect_template_words(rendering, sources);
     suspicions.stable_sort_by_key(|suspicion| {
-        let key = sources.get(suspicion.place.file).slice(suspicion.place.span);
+        let key = sources.slice(suspicion.place);
         let is_move = matches!(suspicion.kind, InputMistakeKind::MisplacedKey { .. });
         (suspicion.is_about_unread_text(), is_move, is_move && !words.contains(key))
     });

@@ -27,7 +27,7 @@ pub(crate) fn find_broken_insertion(
     let suspects = rendering.inputs.iter().flat_map(|file| list_suspects(*file, sources));
     let mut questioner = Questioner::new(rendering, sources);
     suspects.take(MAX_TRIALS).find(|(place, mistake)| {
-        let written = sources.get(place.file).slice(place.span);
+        let written = sources.slice(*place);
         let correction = match mistake {
             InsertionMistake::TooShallow(width) => {
                 format!("{}{width}", written.trim_end_matches(|last: char| last.is_ascii_digit()))

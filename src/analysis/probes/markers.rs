@@ -3,38 +3,41 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
-use super::question::render_with_edits;
-use super::texts::{DataText, ParsedData};
+use serde_json::Value;
+
+use super::question::{read_output, render_with_edits};
+use super::texts::{DataText, ParsedData, parse_data};
 use super::vocabulary::list_actions;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
+use crate::base::model::object::ObjectKind;
 use crate::base::source::rendering::{
-    DataExtent, MarkedObject, MarkedOutput, MarkedRenders, Rendering,
+    DataExtent, DataFile, MarkedObject, MarkedOutput, MarkedRenders, Rendering,
 };
 use crate::base::source::{FileId, Place, Sources, Span};
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree};
 
 /// The values below these keys identify an object, or tell Kustomize what to patch.
 const IDENTIFYING_KEYS: [&str; 7] =
     ["apiVersion", "kind", "metadata", "op", "path", "from", "$patch"];
 
 /// Numbered suffixes for keys and values.
-pub(crate) struct Markers {
+struct Markers {
     /// After a plus sign, a version still compares as before. No input can know the random part.
     prefix: String,
 }
 
 impl Markers {
-    pub(crate) fn new() -> Self {
+    fn new() -> Self {
         Self { prefix: format!("+cpcap{:x}n", RandomState::new().hash_one(()) >> 32) }
     }
 
-    pub(crate) fn format(&self, number: usize) -> String {
+    fn format(&self, number: usize) -> String {
         format!("{}{number}x", self.prefix)
     }
 
     /// Returns a text without its markers, and the offset and the number of each.
-    pub(crate) fn remove(&self, text: &str) -> (String, Vec<(usize, usize)>) {
+    fn remove(&self, text: &str) -> (String, Vec<(usize, usize)>) {
         let mut parts = text.split(&self.prefix);
         let mut plain = parts.next().unwrap_or_default().to_owned();
         let mut found = Vec::new();
@@ -46,15 +49,23 @@ impl Markers {
     }
 }
 
-/// The strings of the inputs.
+/// The scalars in the inputs that a probe may edit.
 #[derive(Default)]
-struct Strings<'t> {
-    markable: Vec<(&'t str, Place)>,
+struct Scalars<'t> {
+    markable: Vec<(Value, Place)>,
     /// The texts that something may look up or compare, so that a marker would change the result.
     compared: HashSet<&'t str>,
 }
 
-impl<'t> Strings<'t> {
+impl<'t> Scalars<'t> {
+    fn read(files: &'t [ParsedData<'_>]) -> Self {
+        let mut scalars = Self::default();
+        for text in files.iter().flat_map(ParsedData::list_texts).filter(DataText::is_editable) {
+            scalars.collect(text.data.file, &text.document.tree, text.root);
+        }
+        scalars
+    }
+
     fn collect(&mut self, file: FileId, tree: &'t Tree<'t>, node: NodeId) {
         match tree.node(node).kind {
             NodeKind::Mapping(pairs) => {
@@ -73,17 +84,12 @@ impl<'t> Strings<'t> {
                     self.collect(file, tree, *item);
                 }
             }
-            NodeKind::Scalar {
-                style: Style::Plain | Style::SingleQuoted | Style::DoubleQuoted,
-                ..
-            } => {
-                if let NodeValue::String(text) = tree.value(node)
-                    && !text.is_empty()
-                {
-                    self.markable.push((text, Place { file, span: tree.span(node) }));
-                }
+            NodeKind::Scalar { style: Style::Literal | Style::Folded, .. } | NodeKind::Alias(_) => {
             }
-            NodeKind::Scalar { .. } | NodeKind::Alias(_) => {}
+            NodeKind::Scalar { text: "", .. } => {}
+            NodeKind::Scalar { .. } => {
+                self.markable.push((tree.to_json(node), Place { file, span: tree.span(node) }));
+            }
         }
     }
 }
@@ -101,21 +107,47 @@ pub(crate) fn render_marked_strings<'r>(
 }
 
 fn list_strings(rendering: &Rendering, sources: &Sources) -> BTreeSet<Place> {
-    let files = rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file))));
-    let files: Vec<_> = files.collect();
-    let mut strings = Strings::default();
-    for (data, parsed) in &files {
-        for text in parsed.list_texts(data, rendering.is_helm) {
-            if text.is_editable() {
-                strings.collect(data.file, &text.document.tree, text.root);
+    let files = parse_data(&rendering.data, rendering.is_helm, sources);
+    let Scalars { mut markable, mut compared } = Scalars::read(&files);
+    for action in list_actions(rendering, sources) {
+        compared.extend(action.split('"').skip(1).step_by(2));
+    }
+    markable.retain(|(value, _)| value.as_str().is_some_and(|text| !compared.contains(text)));
+    markable.into_iter().map(|(_, place)| place).collect()
+}
+
+/// A file, the index of a line, and a value that ends there.
+pub(crate) type WrittenValue = (FileId, usize, Value);
+
+/// Returns those `values` that reach a profile or Shoot. A marker counts only in an object that is
+/// otherwise unmodified. Elsewhere it may have taken another branch of a template, or escaped a patch.
+pub(crate) fn trace_values(
+    rendering: &Rendering,
+    sources: &Sources,
+    values: &HashSet<WrittenValue>,
+) -> HashSet<WrittenValue> {
+    let mut marked = BTreeMap::new();
+    let files = parse_data(&rendering.data, rendering.is_helm, sources);
+    for (value, place) in Scalars::read(&files).markable {
+        let written = (place.file, sources.get(place.file).line_index(place.span.end), value);
+        marked.extend(values.get(&written).map(|written| (place, written)));
+    }
+    let mut lost = marked.clone();
+    // A marker changes whether a string needs quotes, and where its line is folded.
+    let simplify = |text: &str| text.replace(['"', '\'', ' ', '\n'], "");
+    let originals: HashSet<_> =
+        read_output(rendering, sources).iter().map(|text| simplify(text)).collect();
+    let output = render_marked(rendering, sources, marked.keys().copied().collect());
+    for ([kind, ..], object) in &output.objects {
+        if ObjectKind::from_name(kind).is_some() && originals.contains(&simplify(&object.text)) {
+            for (_, place) in &object.markers {
+                lost.remove(place);
             }
         }
     }
-    for action in list_actions(rendering, sources) {
-        strings.compared.extend(action.split('"').skip(1).step_by(2));
-    }
-    let marked = strings.markable.iter().filter(|(text, _)| !strings.compared.contains(text));
-    marked.map(|(_, place)| *place).collect()
+    // A line can have the same value twice.
+    let lost: HashSet<_> = lost.into_values().collect();
+    marked.into_values().filter(|written| !lost.contains(written)).cloned().collect()
 }
 
 /// Marks those `guesses` that a probe may edit.
@@ -127,20 +159,16 @@ pub(crate) fn render_marked_guesses(
     let mut places = BTreeSet::from_iter(guesses.iter().copied());
     places.retain(|place| rendering.renderer.can_edit(place.file));
     // The object of a deployer is checked again when it is followed, but an input of Kustomize is not.
-    let built = rendering.data.iter().filter(|data| data.extent != DataExtent::Parts);
-    for data in built.filter(|data| !rendering.is_helm && has_file(guesses, data.file)) {
-        let parsed = ParsedData::new(sources.get(data.file));
-        let texts = parsed.list_texts(data, false).into_iter().filter(DataText::is_editable);
-        let spans: Vec<Span> = texts.map(|text| text.document.tree.span(text.root)).collect();
-        places.retain(|place| {
-            place.file != data.file || spans.iter().any(|span| span.to(place.span) == *span)
-        });
+    for parsed in parse_data(&rendering.data, false, sources) {
+        let DataFile { file, extent, .. } = *parsed.data;
+        if !rendering.is_helm && extent != DataExtent::Parts {
+            let texts = parsed.list_texts().into_iter().filter(DataText::is_editable);
+            let spans: Vec<Span> = texts.map(|text| text.document.tree.span(text.root)).collect();
+            let is_editable = |place: &Place| spans.iter().any(|span| span.to(place.span) == *span);
+            places.retain(|place| place.file != file || is_editable(place));
+        }
     }
     MarkedOutput { guesses: guesses.to_vec(), ..render_marked(rendering, sources, places) }
-}
-
-fn has_file(places: &[Place], file: FileId) -> bool {
-    places.iter().any(|place| place.file == file)
 }
 
 fn render_marked(
@@ -152,7 +180,7 @@ fn render_marked(
     let numbered = Vec::from_iter(&places);
     let mut edits = Vec::new();
     for (number, place) in numbered.iter().enumerate() {
-        let is_quoted = sources.get(place.file).slice(place.span).starts_with(['"', '\'']);
+        let is_quoted = sources.slice(**place).starts_with(['"', '\'']);
         let end = place.span.end - u32::from(is_quoted);
         edits.push((place.file, Edit::new(Span { start: end, end }, markers.format(number))));
     }

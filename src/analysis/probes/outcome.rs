@@ -7,15 +7,16 @@ use serde_json::Value;
 use crate::base::model::object::ObjectKind;
 use crate::base::yaml;
 
-/// The answer of a renderer, without the fields that vary from run to run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The answer of a renderer, without the fields that vary from run to run. Of the answers for several
+/// sources, the greatest counts.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Outcome {
     Same,
-    Different(ChangedFields),
-    /// A source no longer renders.
-    Broken,
     /// A limit was reached, or a renderer could not run.
     Undetermined,
+    /// A source no longer renders.
+    Broken,
+    Different(ChangedFields),
 }
 
 impl Outcome {
@@ -51,7 +52,7 @@ impl Field {
 }
 
 /// The fields that only one of two renders has, once for each occurrence.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ChangedFields {
     pub removed: Vec<Field>,
     pub added: Vec<Field>,

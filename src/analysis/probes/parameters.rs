@@ -9,20 +9,19 @@ use super::texts::ParsedData;
 use crate::base::finding::Edit;
 use crate::base::model::spelling::{differs_by_one_typo, near_miss};
 use crate::base::source::Place;
-use crate::base::source::rendering::{DataExtent, DataFile, InputMistakeKind};
+use crate::base::source::rendering::{DataExtent, InputMistakeKind};
 use crate::base::yaml::{NodeId, Tree};
 
 pub(super) fn suspect_parameters(
-    data: &DataFile,
     parsed: &ParsedData<'_>,
     template_words: &HashSet<&str>,
     suspicions: &mut Vec<Suspicion>,
 ) {
-    if data.extent != DataExtent::Parts {
+    if parsed.data.extent != DataExtent::Parts {
         return;
     }
-    for document in parsed.documents.iter().filter(|document| document.readable()) {
-        let tree = &document.tree;
+    for object in parsed.list_documents().filter(|object| object.document.readable()) {
+        let tree = &object.document.tree;
         for name in list_names(tree) {
             let written = tree.key(name);
             let parts = written.split('.').map(|part| correct_part(part, template_words));
@@ -32,7 +31,7 @@ pub(super) fn suspect_parameters(
             }
             let span = tree.span(name);
             suspicions.push(Suspicion {
-                place: Place { file: data.file, span },
+                place: Place { file: parsed.data.file, span },
                 correction: vec![Edit::new(span, Value::from(intended.as_str()).to_string())],
                 kind: InputMistakeKind::MisspelledKey { intended, is_gardener_name: false },
                 extent: span,

@@ -60,10 +60,9 @@ impl<'s> Questioner<'s> {
                 return Answer { outcome: Outcome::Undetermined, output };
             };
             self.has_repeated = true;
-            let parse = |texts: &[String]| {
-                Vec::from_iter(texts.iter().flat_map(|text| parse_objects(text)))
-            };
-            self.volatile.learn(&parse(&original), &parse(&repeated));
+            for (first, second) in original.iter().zip(&repeated) {
+                self.volatile.learn(first, second);
+            }
             changed = self.compare(&original, &output, scope);
         }
         let outcome = if changed.is_empty() { Outcome::Same } else { Outcome::Different(changed) };

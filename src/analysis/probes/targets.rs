@@ -9,29 +9,24 @@ use super::question::read_output;
 use super::suspicions::Suspicion;
 use super::texts::{DataText, ParsedData};
 use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::finding::Edit;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::spelling::near_miss;
 use crate::base::source::Sources;
-use crate::base::source::rendering::{DataExtent, DataFile, InputMistakeKind, Rendering};
+use crate::base::source::rendering::{InputMistakeKind, Rendering};
 use crate::base::yaml::NodeKind;
 
 const SELECTOR_FIELDS: [&str; 5] = ["kind", "name", "group", "version", "namespace"];
 
 /// Suspects each target that names a Gardener kind, and that differs from all objects of the output.
 pub(super) fn suspect_targets(
-    data: &DataFile,
     parsed: &ParsedData<'_>,
     rendering: &Rendering,
     sources: &Sources,
     suspicions: &mut Vec<Suspicion>,
 ) {
-    let is_built = !rendering.is_helm
-        && data.extent == DataExtent::Input
-        && is_kustomization(sources.get(data.file).path());
     let mut objects = None;
-    for patch in parsed.list_patch_entries(data, is_built) {
+    for patch in parsed.list_patch_entries() {
         let tree = &patch.document.tree;
         let Some(target) = tree.get(patch.root, "target") else { continue };
         // A component can select objects that only other builds have. Through an alias, a correction

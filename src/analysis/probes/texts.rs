@@ -7,7 +7,7 @@ use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::rendering::{DataExtent, DataFile, TextSelector};
-use crate::base::source::{Source, Span};
+use crate::base::source::{Source, Sources};
 use crate::base::yaml::{NodeId, NodeKind, Style, Tree, YamlDocument};
 
 /// The fields of a kustomization that have inline patches.
@@ -50,40 +50,57 @@ impl DataText<'_> {
 
 /// A file, and the strings in it, parsed as YAML.
 pub(crate) struct ParsedData<'s> {
+    pub data: &'s DataFile,
+    /// Which renderer gets the file.
+    is_helm: bool,
     source: &'s Source,
-    pub documents: Vec<YamlDocument<'s>>,
+    documents: Vec<YamlDocument<'s>>,
     blocks: OnceCell<Vec<YamlDocument<'s>>>,
 }
 
+pub(crate) fn parse_data<'s>(
+    files: &'s [DataFile],
+    is_helm: bool,
+    sources: &'s Sources,
+) -> Vec<ParsedData<'s>> {
+    let parse = |data: &'s DataFile| {
+        let source = sources.get(data.file);
+        let documents = source.read_documents();
+        ParsedData { data, is_helm, source, documents, blocks: OnceCell::new() }
+    };
+    files.iter().map(parse).collect()
+}
+
 impl<'s> ParsedData<'s> {
-    pub(crate) fn new(source: &'s Source) -> Self {
-        Self { source, documents: source.read_documents(), blocks: OnceCell::new() }
+    pub(super) fn list_documents(&self) -> impl Iterator<Item = DataText<'_>> {
+        self.documents.iter().filter_map(|document| self.read_whole(document))
     }
 
-    /// `is_helm` says which renderer gets the file.
-    pub(crate) fn list_texts<'t>(&'t self, data: &'t DataFile, is_helm: bool) -> Vec<DataText<'t>> {
+    fn read_whole<'t>(&'t self, document: &'t YamlDocument<'t>) -> Option<DataText<'t>> {
+        let root = document.tree.root()?;
+        Some(DataText { data: self.data, document, root, is_values: false, is_embedded: false })
+    }
+
+    /// Whether Kustomize reads it as a kustomization.
+    fn is_built(&self) -> bool {
+        !self.is_helm && is_kustomization(self.source.path())
+    }
+
+    pub(crate) fn list_texts(&self) -> Vec<DataText<'_>> {
         let mut texts = Vec::new();
-        let has_patches = is_kustomization(self.source.path());
-        for document in &self.documents {
-            let Some(root) = document.tree.root() else { continue };
-            let whole = DataText { data, document, root, is_values: is_helm, is_embedded: false };
-            if data.extent != DataExtent::Parts {
-                texts.push(whole);
+        for whole in self.list_documents() {
+            if self.data.extent != DataExtent::Parts {
+                texts.push(DataText { is_values: self.is_helm, ..whole });
             }
-            if has_patches && !is_helm {
-                for path in INLINE_PATCHES {
-                    self.collect(DataText { is_values: false, ..whole }, path, &mut texts);
-                }
+            for path in INLINE_PATCHES.into_iter().filter(|_| self.is_built()) {
+                self.collect(whole, path, &mut texts);
             }
             self.collect_selected(whole, &mut texts);
         }
         // An inline patch can set the values of a release.
-        if !data.selectors.is_empty() && self.source.text().contains('|') {
-            for document in self.read_blocks() {
-                let Some(root) = document.tree.root() else { continue };
-                let block =
-                    DataText { data, document, root, is_values: is_helm, is_embedded: true };
-                self.collect_selected(block, &mut texts);
+        if !self.data.selectors.is_empty() && self.source.text().contains('|') {
+            for block in self.read_blocks().iter().filter_map(|block| self.read_whole(block)) {
+                self.collect_selected(DataText { is_embedded: true, ..block }, &mut texts);
             }
         }
         texts
@@ -91,40 +108,21 @@ impl<'s> ParsedData<'s> {
 
     /// Lists the kustomizations and deployer objects that the parser has found a problem in. They
     /// configure the render, and are no data themselves.
-    pub(super) fn list_faulty_settings<'t>(&'t self, data: &'t DataFile) -> Vec<DataText<'t>> {
-        let mut settings = Vec::new();
-        for document in &self.documents {
-            let Some(root) = document.tree.root() else { continue };
-            let text = DataText { data, document, root, is_values: false, is_embedded: false };
-            if !document.problems.is_empty()
-                && document.readable()
-                && (is_kustomization(self.source.path()) || list_selected(text).next().is_some())
-            {
-                settings.push(text);
-            }
-        }
-        settings
+    pub(super) fn list_faulty_settings(&self) -> impl Iterator<Item = DataText<'_>> {
+        self.list_documents().filter(|text| {
+            !text.document.problems.is_empty()
+                && text.document.readable()
+                && (is_kustomization(self.source.path()) || list_selected(*text).next().is_some())
+        })
     }
 
-    /// Lists the spans of the documents that a renderer parses from strings.
-    pub(crate) fn list_embedded(&self, data: &DataFile, is_helm: bool) -> Vec<Span> {
-        let texts = self.list_texts(data, is_helm).into_iter();
-        texts.filter(|text| text.is_embedded).map(|text| text.document.span).collect()
-    }
-
-    /// Lists the maps that have a patch and its target, in a deployer's object or, if it `is_built`, in a kustomization.
-    pub(super) fn list_patch_entries<'t>(
-        &'t self,
-        data: &'t DataFile,
-        is_built: bool,
-    ) -> Vec<DataText<'t>> {
+    /// Lists the maps that have a patch and its target, in a deployer's object or in a kustomization.
+    pub(super) fn list_patch_entries(&self) -> Vec<DataText<'_>> {
         let mut entries = Vec::new();
-        for document in &self.documents {
-            let Some(root) = document.tree.root() else { continue };
-            let object = DataText { data, document, root, is_values: false, is_embedded: false };
+        for object in self.list_documents() {
             let mut paths: Vec<Vec<&str>> =
                 list_selected(object).filter(|selector| selector.is_patch).map(list_keys).collect();
-            if is_built {
+            if self.is_built() && self.data.extent == DataExtent::Input {
                 paths.extend(INLINE_PATCHES.map(Vec::from));
             }
             for path in paths {
@@ -184,8 +182,7 @@ impl<'s> ParsedData<'s> {
 fn list_selected(object: DataText<'_>) -> impl Iterator<Item = &TextSelector> {
     let tree = &object.document.tree;
     object.data.selectors.iter().filter(move |selector| {
-        let metadata = tree.get(object.root, "metadata");
-        let name = metadata.and_then(|metadata| string_field(tree, metadata.value, "name"));
+        let name = tree.follow(object.root, &["metadata", "name"]).map(|name| tree.key(name));
         string_field(tree, object.root, "kind") == Some(&selector.kind)
             && name.is_none_or(|name| selector.name.contains(name))
     })

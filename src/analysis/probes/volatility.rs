@@ -1,61 +1,27 @@
 //! Finds the fields that differ between two renders of the same input, such as a generated password.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use super::outcome::parse_objects;
 use crate::base::model::path::extend_pointer;
-use crate::base::source::rendering::Volatility;
-
-/// The prefixes of the Helm functions whose result is random.
-const RANDOM_FUNCTIONS: [&str; 10] = [
-    "rand",
-    "uuidv4",
-    "genCA",
-    "genPrivateKey",
-    "genSelfSignedCert",
-    "genSignedCert",
-    "htpasswd",
-    "bcrypt",
-    "encryptAES",
-    "shuffle",
-];
-
-/// Reads whether a second render is worth its time. Only that render shows which fields vary.
-pub(crate) fn find_volatility(path: &str, text: &str) -> Volatility {
-    // An archive counts without a look, since that only costs one more render.
-    if path.ends_with(".tgz") {
-        return Volatility::Random;
-    }
-    let mut volatility = Volatility::None;
-    for rest in text.split("{{").skip(1) {
-        let action = rest.split("}}").next().unwrap_or_default();
-        for word in action.split(|letter: char| !letter.is_alphanumeric() && letter != '.') {
-            if word == "now" {
-                return Volatility::Clock;
-            } else if RANDOM_FUNCTIONS.iter().any(|name| word.starts_with(name)) {
-                volatility = Volatility::Random;
-            }
-        }
-    }
-    volatility
-}
 
 /// The JSON pointers of the fields, each with the kind of its object.
 #[derive(Clone, Default)]
-pub(crate) struct VolatileFields(Vec<(String, String)>);
+pub(crate) struct VolatileFields(BTreeSet<(String, String)>);
 
 impl VolatileFields {
-    /// Adds the fields in which the objects of two renders differ.
-    pub(crate) fn learn(&mut self, first: &[Value], second: &[Value]) {
-        for (first, second) in first.iter().zip(second) {
+    /// Adds the fields in which two renders of a manifest differ.
+    pub(crate) fn learn(&mut self, first: &str, second: &str) {
+        if first == second {
+            return;
+        }
+        for (first, second) in parse_objects(first).iter().zip(&parse_objects(second)) {
             let mut pointers = Vec::new();
             find_differences(first, second, "", &mut pointers);
-            for pointer in pointers {
-                let field = (first["kind"].as_str().unwrap_or_default().to_owned(), pointer);
-                if !self.0.contains(&field) {
-                    self.0.push(field);
-                }
-            }
+            let kind = first["kind"].as_str().unwrap_or_default();
+            self.0.extend(pointers.into_iter().map(|pointer| (kind.to_owned(), pointer)));
         }
     }
 

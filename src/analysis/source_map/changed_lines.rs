@@ -1,21 +1,11 @@
 //! The lines of a file that a change edits.
 
-use std::ops::Range;
-
-use similar::ChangeTag;
-
-use crate::base::line_diff::diff_lines;
+use crate::base::line_diff::{Hunk, list_hunks};
 use crate::base::source::{FileChange, FileId, Source, Sources, Span};
-
-/// Lines of one revision of a file, and those that replace them in the other. Lines count from 0.
-#[derive(Clone, Debug)]
-struct Hunk {
-    own: Range<usize>,
-    other: Range<usize>,
-}
 
 pub(super) struct ChangedLines<'s> {
     source: &'s Source,
+    /// `new` has the lines of `source`, and `old` those of its other revision.
     hunks: Vec<Hunk>,
 }
 
@@ -25,13 +15,12 @@ impl<'s> ChangedLines<'s> {
         let hunks = match sources.change_of(file) {
             None => Vec::new(),
             Some(FileChange::Added | FileChange::Removed) => {
-                vec![Hunk { own: 0..count_lines(source), other: 0..0 }]
+                vec![Hunk { old: 0..0, new: 0..count_lines(source) }]
             }
-            Some(FileChange::After { old }) => {
-                find_hunks(sources.get(old), source, ChangeTag::Insert)
-            }
+            Some(FileChange::After { old }) => compare_sources(sources.get(old), source),
             Some(FileChange::Before { new }) => {
-                find_hunks(source, sources.get(new), ChangeTag::Delete)
+                let hunks = compare_sources(source, sources.get(new)).into_iter();
+                hunks.map(|Hunk { old, new }| Hunk { old: new, new: old }).collect()
             }
         };
         Self { source, hunks }
@@ -44,10 +33,10 @@ impl<'s> ChangedLines<'s> {
         }
         let first = self.source.line_index(span.start);
         let last = self.source.line_index(span.end.saturating_sub(1)).max(first);
-        let following = &self.hunks[self.hunks.partition_point(|hunk| hunk.own.end <= first)..];
-        let mut overlapping = following.iter().take_while(|hunk| hunk.own.start <= last);
-        let hunk = overlapping.find(|hunk| !hunk.own.is_empty())?;
-        Some((hunk.own.start.max(first), hunk))
+        let following = &self.hunks[self.hunks.partition_point(|hunk| hunk.new.end <= first)..];
+        let mut overlapping = following.iter().take_while(|hunk| hunk.new.start <= last);
+        let hunk = overlapping.find(|hunk| !hunk.new.is_empty())?;
+        Some((hunk.new.start.max(first), hunk))
     }
 
     pub(super) fn touches(&self, span: Span) -> bool {
@@ -57,8 +46,8 @@ impl<'s> ChangedLines<'s> {
     pub(super) fn follows_deletion(&self, span: Span) -> bool {
         let line = self.source.line_index(span.start);
         let last = count_lines(self.source) - 1;
-        let mut deletions = self.hunks.iter().filter(|hunk| hunk.own.len() < hunk.other.len());
-        deletions.any(|hunk| hunk.own.end.min(last) == line)
+        let mut deletions = self.hunks.iter().filter(|hunk| hunk.new.len() < hunk.old.len());
+        deletions.any(|hunk| hunk.new.end.min(last) == line)
     }
 
     /// Narrows a value of several lines, such as a certificate, to its first changed line.
@@ -74,46 +63,25 @@ impl<'s> ChangedLines<'s> {
     /// Returns the line of `other` that takes the place of a changed span.
     pub(super) fn find_replacement(&self, span: Span, other: &Source) -> Option<Span> {
         let (line, hunk) = self.find(span)?;
-        let offset = (line - hunk.own.start).min(hunk.other.len());
-        Some(line_content(other, hunk.other.start + offset))
+        let offset = (line - hunk.new.start).min(hunk.old.len());
+        Some(line_content(other, hunk.old.start + offset))
     }
 
     /// The changed lines, and the line after each deletion. Comments and blank lines are left out.
     pub(super) fn lines(&self) -> impl Iterator<Item = Span> {
         self.hunks.iter().flat_map(move |hunk| {
-            let lines = hunk.own.start..hunk.own.end.max(hunk.own.start + 1);
+            let lines = hunk.new.start..hunk.new.end.max(hunk.new.start + 1);
             let spans = lines.map(|line| line_content(self.source, line));
             spans.filter(|span| {
-                hunk.own.is_empty()
+                hunk.new.is_empty()
                     || !span.is_empty() && !self.source.slice(*span).starts_with('#')
             })
         })
     }
 }
 
-/// `own` is the tag of the lines that only the file in question has.
-fn find_hunks(old: &Source, new: &Source, own: ChangeTag) -> Vec<Hunk> {
-    let lines = diff_lines(&list_lines(old), &list_lines(new));
-    let mut own_line = 0;
-    let mut other_line = 0;
-    let mut hunks = Vec::new();
-    let is_equal = |line: &(ChangeTag, &str)| line.0 == ChangeTag::Equal;
-    for run in lines.chunk_by(|left, right| is_equal(left) == is_equal(right)) {
-        if is_equal(&run[0]) {
-            own_line += run.len();
-            other_line += run.len();
-            continue;
-        }
-        let count = run.iter().filter(|line| line.0 == own).count();
-        let hunk = Hunk {
-            own: own_line..own_line + count,
-            other: other_line..other_line + run.len() - count,
-        };
-        own_line = hunk.own.end;
-        other_line = hunk.other.end;
-        hunks.push(hunk);
-    }
-    hunks
+pub(crate) fn compare_sources(old: &Source, new: &Source) -> Vec<Hunk> {
+    list_hunks(&list_lines(old), &list_lines(new))
 }
 
 fn count_lines(source: &Source) -> usize {

@@ -2,7 +2,6 @@
 
 use super::SourceMap;
 use super::operations::{find_operation, is_index};
-use super::probed::find_surroundings;
 use super::trials::Effort;
 use crate::analysis::embedded::string_field;
 use crate::analysis::probes::is_list_field;
@@ -39,14 +38,15 @@ impl SourceMap<'_> {
     /// one at `rendered`.
     pub(super) fn explain_shallow_insertion(&self, finding: &mut Finding, rendered: Place) {
         let parent = self.files.with_inner_tree(finding.place, |tree| {
-            let (keys, _) = find_surroundings(tree, finding.place.span.start)?;
-            let [.., parent, key] = keys[..] else { return None };
+            let [.., parent, key] = tree.locate(finding.place.span.start)?.keys[..] else {
+                return None;
+            };
             (tree.span(key).start == finding.place.span.start).then(|| tree.key(parent).to_owned())
         });
         let Some(parent) = parent else { return };
         let empty = self.files.with_tree(rendered, |tree| {
-            let (_, map) = find_surroundings(tree, rendered.span.start)?;
-            let entry = tree.get(map, &parent)?;
+            let entry =
+                tree.get(*tree.locate(rendered.span.start)?.collections.first()?, &parent)?;
             (tree.value(entry.value) == NodeValue::Null).then(|| tree.span(entry.key))
         });
         let effort = Effort::for_finding(finding);

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use super::overlays::{find_directory, resolve_path};
 use super::value_edits::EditedValue;
 use super::{Reach, SourceMap, contains, rate_field};
+use crate::analysis::landscape::kustomize::{find_directory, join_paths, normalize_path};
 use crate::base::source::{FileChange, Place};
 
 impl SourceMap<'_> {
@@ -18,7 +18,7 @@ impl SourceMap<'_> {
         if self.find_edit(entry, &[], Reach::Entry).is_some() {
             return None;
         }
-        let name = self.sources.get(entry.file).slice(entry.span);
+        let name = self.sources.slice(entry);
         let name = name.trim_matches(['"', '\'']);
         let mentions =
             |file, span| list_words(self.sources.get(file).slice(span)).any(|word| word == name);
@@ -57,21 +57,21 @@ impl SourceMap<'_> {
         })?;
         let directories: Vec<_> = overlay_files
             .iter()
-            .filter_map(|file| find_directory(self.sources.get(*file)))
-            .map(Path::new)
+            .filter_map(|file| find_directory(self.sources.get(*file).path()))
+            .map(normalize_path)
             .collect();
         overlay_files.iter().find_map(|&file| {
             let FileChange::Before { new } = self.sources.change_of(file)? else {
                 return None;
             };
             let source = self.sources.get(file);
-            let directory = find_directory(source)?;
+            let directory = find_directory(source.path())?;
             let edits = self.files.edits(file)?;
             let edit = edits.iter().find(|edit| {
                 let removed = edit.old.map_or("", |extent| source.slice(extent.whole));
                 matches!(&*edit.key, "namePrefix" | "nameSuffix" | "namespace")
                     || list_words(removed)
-                        .any(|word| directories.contains(&resolve_path(directory, word).as_path()))
+                        .any(|word| directories.contains(&join_paths(directory, word)))
             })?;
             self.locate_value_edit(edit, file, new)
         })
@@ -88,9 +88,9 @@ impl SourceMap<'_> {
             let (FileChange::Before { new }, source) = (change, self.sources.get(file)) else {
                 return None;
             };
-            let directory = find_directory(source)?;
+            let directory = find_directory(source.path())?;
             let lists_origin = |text: &str| {
-                list_words(text).any(|word| origin.starts_with(resolve_path(directory, word)))
+                list_words(text).any(|word| origin.starts_with(join_paths(directory, word)))
             };
             let lines = self.files.lines(file);
             let current = self.sources.get(new);

@@ -2,80 +2,70 @@
 
 use std::ops::Range;
 
+use serde_json::Value;
+
+use super::SourceMap;
 use crate::analysis::messages::quoted_unique_list;
 use crate::analysis::neighbors::object::CONFIG_MAP;
 use crate::analysis::template_outline::TemplateOutline;
 use crate::base::finding::{ErrorType, Finding};
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place, Source, Sources};
-use crate::base::yaml::{self, NodeValue};
+use crate::base::source::{Place, Source};
+use crate::base::yaml::NodeValue;
 
-/// Returns the help for a finding about such an entry. `origin` is the source of the rendered value.
-pub(super) fn explain_empty_data(
-    finding: &Finding,
-    origin: Option<Place>,
-    find_template: impl FnOnce() -> Option<FileId>,
-    sources: &Sources,
-) -> Option<String> {
-    let is_data = finding.field.after(["data"]).is_some() && finding.subject.kind() == CONFIG_MAP;
-    if !is_data && finding.error_type != Some(ErrorType::Required) {
-        return None;
-    }
-    let file = find_template()?;
-    let key = finding.field.last_name();
-    let rendered = sources.get(finding.place.file).text();
-    let advice = if is_data && is_empty(rendered, key) {
-        "add a values file with the configuration to this source"
-    } else if !is_data && is_null(rendered, &finding.field) {
-        "set that value, or correct its name in the template"
-    } else {
-        return None;
-    };
-    let template = sources.get(file);
-    let origin =
-        origin.filter(|origin| origin.file == file).map(|origin| origin.span.range().start);
-    let mut entries = find_entries(template, key);
-    if entries.is_empty() && is_data {
-        entries = find_entries(template, "data");
-    }
-    if entries.len() > 1 {
-        entries.retain(|entry| origin.is_some_and(|offset| entry.contains(&offset)));
-    }
-    let entry = entries.first()?;
-    let outline = TemplateOutline::read(template.text());
-    let actions = outline.actions.iter().filter(|action| entry.contains(&action.offset));
-    // The later actions of a field are usually conditions around the next one.
-    let actions = actions.take(if is_data { usize::MAX } else { 1 });
-    let paths = actions.flat_map(|action| &action.values).map(String::as_str);
-    let values: Vec<&str> = paths.filter(|path| path.starts_with(".Values.")).collect();
-    if values.is_empty() {
-        return None;
-    }
-    Some(format!("the template renders it from {}; {advice}", quoted_unique_list(values)))
-}
-
-/// Whether a rendered object has the key of a field, but no value for it.
-fn is_null(object: &str, field: &FieldPath) -> bool {
-    yaml::read(object).iter().any(|document| {
-        let tree = &document.tree;
-        let node = tree.root().and_then(|root| field.find_node(tree, root));
-        node.is_some_and(|node| tree.value(node) == NodeValue::Null)
-    })
-}
-
-/// Whether a rendered ConfigMap has no data, or no content in its entry `key`.
-fn is_empty(config_map: &str, key: &str) -> bool {
-    yaml::read(config_map).iter().any(|document| {
-        let Some(root) = document.tree.root() else { return false };
-        let data = &document.tree.to_json(root)["data"];
-        match data.get(key) {
-            Some(entry) => {
-                entry.is_null()
-                    || entry.as_str().is_some_and(|text| matches!(text.trim(), "" | "{}" | "null"))
-            }
-            None => data.as_object().is_none_or(serde_json::Map::is_empty),
+impl SourceMap<'_> {
+    /// Returns the help for a finding about such an entry. `origin` is the source of the rendered value.
+    pub(super) fn explain_empty_data(
+        &self,
+        finding: &Finding,
+        origin: Option<Place>,
+    ) -> Option<String> {
+        let is_data =
+            finding.field.after(["data"]).is_some() && finding.subject.kind() == CONFIG_MAP;
+        if !is_data && finding.error_type != Some(ErrorType::Required) {
+            return None;
         }
-    })
+        let file = self.find_template(finding.place)?;
+        let key = finding.field.last_name();
+        let advice = self.files.with_tree(finding.place, |tree| {
+            if is_data {
+                let advice = "add a values file with the configuration to this source";
+                return is_empty(&tree.to_json(tree.root()?)["data"], key).then_some(advice);
+            }
+            let is_null =
+                tree.value(finding.field.find_node(tree, tree.root()?)?) == NodeValue::Null;
+            is_null.then_some("set that value, or correct its name in the template")
+        })?;
+        let template = self.sources.get(file);
+        let origin =
+            origin.filter(|origin| origin.file == file).map(|origin| origin.span.range().start);
+        let mut entries = find_entries(template, key);
+        if entries.is_empty() && is_data {
+            entries = find_entries(template, "data");
+        }
+        if entries.len() > 1 {
+            entries.retain(|entry| origin.is_some_and(|offset| entry.contains(&offset)));
+        }
+        let entry = entries.first()?;
+        let outline = TemplateOutline::read(template.text());
+        let actions = outline.actions.iter().filter(|action| entry.contains(&action.offset));
+        // The later actions of a field are usually conditions around the next one.
+        let actions = actions.take(if is_data { usize::MAX } else { 1 });
+        let paths = actions.flat_map(|action| &action.values).map(String::as_str);
+        let values: Vec<&str> = paths.filter(|path| path.starts_with(".Values.")).collect();
+        if values.is_empty() {
+            return None;
+        }
+        Some(format!("the template renders it from {}; {advice}", quoted_unique_list(values)))
+    }
+}
+
+/// Whether a ConfigMap has no `data`, or no content in its entry `key`.
+fn is_empty(data: &Value, key: &str) -> bool {
+    match data.get(key) {
+        Some(Value::String(text)) => matches!(text.trim(), "" | "{}" | "null"),
+        Some(entry) => entry.is_null(),
+        None => data.as_object().is_none_or(serde_json::Map::is_empty),
+    }
 }
 
 /// Returns the extent of each entry with this key. An action belongs to it at any indentation.

@@ -35,6 +35,7 @@ use std::cmp::Reverse;
 use crate::base::finding::Finding;
 use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
 
+pub(crate) use changed_lines::compare_sources;
 use files::FileCache;
 pub(crate) use guesses::{EditedInputs, Guess};
 use origins::{OriginSearch, start_of};
@@ -205,8 +206,7 @@ impl<'s> SourceMap<'s> {
 
     fn find_likely_origin(&self, place: Place) -> Option<Place> {
         self.sources.get(place.file).rendered_from()?.first()?;
-        let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
-        let place = value.map_or(place, |span| Place { span, ..place });
+        let place = self.find_value(place);
         let is_edited = self.is_edited(place);
         if is_edited
             && self.sources.has_planned_edits
@@ -292,16 +292,20 @@ impl<'s> SourceMap<'s> {
 
     /// Maps a location in an inline manifest to the object that contains it.
     fn unwrap_inline(&self, place: Place) -> Option<Place> {
-        let Some(Embedding::Inline(Place { file, span })) = self.sources.get(place.file).embedding
-        else {
+        let Some(Embedding::Inline(object)) = self.sources.get(place.file).embedding else {
             return None;
         };
-        let documents = self.files.documents(file);
-
         let span = self.files.with_tree(place, |tree| {
-            wrapper::locate_in_wrapper(tree, place.span, &documents, span)
+            self.files.with_tree(object, |outer| {
+                wrapper::locate_in_wrapper(tree, place.span, outer, object.span)
+            })
         })?;
-        Some(Place { file, span })
+        Some(Place { span, ..object })
+    }
+
+    /// Returns the scalar value of the key at `place`, or else `place`.
+    fn find_value(&self, place: Place) -> Place {
+        self.files.with_tree(place, |tree| find_scalar_value(tree, place)).unwrap_or(place)
     }
 
     fn find_outer(&self, place: Place) -> Place {

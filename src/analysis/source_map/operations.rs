@@ -2,12 +2,11 @@
 //! because the operation has the field in its `path`.
 
 use super::SourceMap;
-use super::probed::find_surroundings;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{NodeId, Tree, TreeStep};
+use crate::base::yaml::{NodeId, Tree};
 
 impl SourceMap<'_> {
     /// Returns the only operation that sets the field at `place` to its rendered value: its `path` for a
@@ -42,9 +41,7 @@ impl SourceMap<'_> {
     pub(super) fn find_item_removal(&self, place: Place, name: &str) -> Option<Place> {
         let read_list = |place: Place| {
             self.files.with_inner_tree(place, |tree| {
-                let (keys, map) = find_surroundings(tree, place.span.start)?;
-                let key = *keys.last().filter(|key| tree.span(**key) == place.span)?;
-                let count = tree.items(tree.get(map, tree.key(key))?.value).len();
+                let count = tree.items(tree.locate(place.span.start)?.value?).len();
                 Some((count, FieldPath::at(tree, place.span.start)))
             })
         };
@@ -119,10 +116,8 @@ impl SourceMap<'_> {
 
 /// Returns the outermost list item around `place`.
 pub(super) fn find_operation(tree: &Tree<'_>, place: Place) -> Option<NodeId> {
-    match tree.way_to(place.span.start).into_iter().next()? {
-        TreeStep::Item(_, operation) => Some(operation),
-        TreeStep::Key(_) => None,
-    }
+    let step = tree.way_to(place.span.start).into_iter().next()?;
+    step.key().is_none().then_some(step.node())
 }
 
 pub(super) fn is_index(segment: &str) -> bool {

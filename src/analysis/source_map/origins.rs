@@ -103,8 +103,7 @@ impl<'c, 's> OriginSearch<'c, 's> {
         }
         guesses.stable_sort_by_key(|guess| Reverse(guess.rank(false)));
         let places = guesses.into_iter().map(|guess| guess.place);
-        let is_line =
-            |place: &Place| !self.files.sources.get(place.file).slice(place.span).contains('\n');
+        let is_line = |place: &Place| !self.files.sources.slice(*place).contains('\n');
         places.filter(is_line).take(MAX_GUESSES).collect()
     }
 

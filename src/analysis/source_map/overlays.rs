@@ -1,12 +1,10 @@
 //! Tells which inputs of a Kustomize build belong to one Shoot, if it combines several overlays.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
-use std::path::{Component, Path, PathBuf};
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::landscape::kustomize::{find_directory, join_paths, normalize_path};
 use crate::base::model::cursor::Cursor;
-use crate::base::source::{FileId, Source, Sources};
-use crate::base::yaml;
+use crate::base::source::{FileId, Sources};
 
 /// Kustomizations that are nested more deeply are not searched.
 const MAX_DEPTH: usize = 32;
@@ -42,8 +40,8 @@ impl OverlayGraph {
     pub(super) fn new(sources: &Sources, inputs: &[FileId]) -> Self {
         let mut by_path = HashMap::new();
         for &file in inputs {
-            let source = sources.get(file);
-            by_path.insert(Path::new(find_directory(source).unwrap_or(source.path())), file);
+            let path = sources.get(file).path();
+            by_path.insert(normalize_path(find_directory(path).unwrap_or(path)), file);
         }
         let mut graph = Self::default();
         for &file in inputs {
@@ -148,11 +146,11 @@ impl Kustomization {
 fn read_kustomization(
     sources: &Sources,
     file: FileId,
-    by_path: &HashMap<&Path, FileId>,
+    by_path: &HashMap<String, FileId>,
 ) -> Option<Kustomization> {
     let source = sources.get(file);
-    let directory = find_directory(source)?;
-    let documents = yaml::read(source.text());
+    let directory = find_directory(source.path())?;
+    let documents = source.read_documents();
     let tree = &documents.first()?.tree;
     let root = Cursor::new(tree, source.text(), tree.root()?);
     let list_files = |fields: &[&str]| -> Vec<FileId> {
@@ -160,12 +158,12 @@ fn read_kustomization(
             .iter()
             .flat_map(|field| root.field(field).list(|entry| entry).value)
             .filter_map(|entry| entry.field("path").optional_string().or(*entry.optional_string()))
-            .filter_map(|path| by_path.get(resolve_path(directory, path).as_path()).copied())
+            .filter_map(|path| by_path.get(&join_paths(directory, path)).copied())
             .collect()
     };
     let (bases, mut parts): (Vec<_>, Vec<_>) = list_files(&["resources", "bases"])
         .into_iter()
-        .partition(|resource| find_directory(sources.get(*resource)).is_some());
+        .partition(|resource| find_directory(sources.get(*resource).path()).is_some());
     parts.extend(list_files(&[
         "components",
         "patches",
@@ -180,22 +178,4 @@ fn read_kustomization(
         bases,
         parts,
     })
-}
-
-/// Returns the directory of a kustomization, and `None` for any other file.
-pub(super) fn find_directory(source: &Source) -> Option<&str> {
-    let (directory, name) = source.path().rsplit_once('/').unwrap_or(("", source.path()));
-    KUSTOMIZATION_FILE_NAMES.contains(&name).then_some(directory)
-}
-
-pub(super) fn resolve_path(directory: &str, relative: &str) -> PathBuf {
-    let mut path = PathBuf::from(directory);
-    for component in Path::new(relative).components() {
-        match component {
-            Component::ParentDir => drop(path.pop()),
-            Component::Normal(name) => path.push(name),
-            _ => {}
-        }
-    }
-    path
 }

@@ -18,27 +18,11 @@ const MAX_WITNESSES: usize = 64;
 /// The votes of a string whose path has the same keys in the input. A renamed one has a single vote.
 const SAME_PATH_VOTES: usize = 2;
 
-/// A node, with the way in which its parent has it.
-#[derive(Clone, Copy)]
-struct Level {
-    step: Option<TreeStep>,
-    node: NodeId,
-}
-
-impl Level {
-    fn key(self) -> Option<NodeId> {
-        match self.step? {
-            TreeStep::Key(key) => Some(key),
-            TreeStep::Item(..) => None,
-        }
-    }
-}
-
 /// A node in an input, with its ancestors.
 struct SourceNode {
     /// A place in its document.
     place: Place,
-    levels: Vec<Level>,
+    levels: Vec<TreeStep>,
 }
 
 /// An object as it is rendered with and without markers.
@@ -84,17 +68,17 @@ impl Probe<'_, '_> {
         let last = levels.last()?;
         let (node, twin) = match last.key().filter(|key| tree.span(*key) == span) {
             Some(key) => (key, self.marked_tree.get(twins[twins.len() - 2], tree.key(key))?.key),
-            None => (last.node, *twins.last()?),
+            None => (last.node(), *twins.last()?),
         };
         let arrivals = self.marked.list_origins(self.marked_tree.span(twin));
         (!arrivals.is_empty() || self.marked_tree.key(twin) == tree.key(node)).then_some(arrivals)
     }
 
     /// The marked object counts only as far as it has the same structure.
-    fn list_twins(&self, levels: &[Level]) -> Option<Vec<NodeId>> {
+    fn list_twins(&self, levels: &[TreeStep]) -> Option<Vec<NodeId>> {
         let mut twins = vec![self.marked_tree.root()?];
         for [parent, child] in levels.array_windows() {
-            twins.push(self.find_twin(parent.node, twins[twins.len() - 1], child.step?)?);
+            twins.push(self.find_twin(parent.node(), twins[twins.len() - 1], *child)?);
         }
         Some(twins)
     }
@@ -103,9 +87,9 @@ impl Probe<'_, '_> {
         let tree = self.plain_tree;
         let mut levels = list_levels(tree, span.start)?;
         let mut key = levels.last()?.key().filter(|key| tree.span(*key).start == span.start);
-        if let (Some(first), [.., item, _]) = (key, levels.as_slice())
-            && matches!(item.step, Some(TreeStep::Item(..)))
-            && tree.span(item.node).start == span.start
+        if let (Some(first), [_, .., item, _]) = (key, levels.as_slice())
+            && item.key().is_none()
+            && tree.span(item.node()).start == span.start
             && name != tree.key(first)
         {
             levels.pop();
@@ -113,7 +97,7 @@ impl Probe<'_, '_> {
         }
         let twins = self.list_twins(&levels)?;
         (0..levels.len()).rev().find_map(|depth| {
-            let source = self.find_source(levels[depth].node, twins[depth])?;
+            let source = self.find_source(levels[depth].node(), twins[depth])?;
             let file = source.place.file;
             let span = self.map.files.with_inner_tree(source.place, |input| {
                 self.descend(input, source.levels, &levels[depth..], key, name)
@@ -124,7 +108,9 @@ impl Probe<'_, '_> {
 
     fn find_twin(&self, parent: NodeId, twin: NodeId, step: TreeStep) -> Option<NodeId> {
         match step {
-            TreeStep::Key(key) => Some(self.marked_tree.get(twin, self.plain_tree.key(key))?.value),
+            TreeStep::Key(key, _) => {
+                Some(self.marked_tree.get(twin, self.plain_tree.key(key))?.value)
+            }
             TreeStep::Item(index, _) => {
                 let items = self.marked_tree.items(twin);
                 (items.len() == self.plain_tree.items(parent).len()).then(|| items[index])
@@ -139,15 +125,11 @@ impl Probe<'_, '_> {
         let mut pending = VecDeque::from([(node, twin, Vec::new())]);
         for _ in 0..MAX_WITNESSES {
             let Some((node, twin, path)) = pending.pop_front() else { break };
-            let entries = tree.entries(node).map(|entry| (TreeStep::Key(entry.key), entry.value));
-            let items = tree
-                .items(node)
-                .iter()
-                .enumerate()
-                .map(|(index, item)| (TreeStep::Item(index, *item), *item));
-            for (step, child) in entries.chain(items.take(MAX_WITNESSES / 8)) {
+            let entries = tree.entries(node).map(|entry| TreeStep::Key(entry.key, entry.value));
+            let items = tree.items(node).iter().take(MAX_WITNESSES / 8).enumerate();
+            for step in entries.chain(items.map(|(index, item)| TreeStep::Item(index, *item))) {
                 if let Some(child_twin) = self.find_twin(node, twin, step) {
-                    pending.push_back((child, child_twin, [&path[..], &[step]].concat()));
+                    pending.push_back((step.node(), child_twin, [&path[..], &[step]].concat()));
                 }
             }
             if !tree.is_collection(node)
@@ -174,13 +156,13 @@ impl Probe<'_, '_> {
             let mut votes = SAME_PATH_VOTES;
             for step in path.iter().rev() {
                 let written = levels.pop()?.key().map(|key| input.key(key));
-                if let TreeStep::Key(key) = step
+                if let TreeStep::Key(key, _) = step
                     && written != Some(self.plain_tree.key(*key))
                 {
                     votes = 1;
                 }
             }
-            Some((input.span(levels.last()?.node), SourceNode { place, levels }, votes))
+            Some((input.span(levels.last()?.node()), SourceNode { place, levels }, votes))
         })
     }
 
@@ -188,25 +170,26 @@ impl Probe<'_, '_> {
     fn descend(
         &self,
         input: &Tree<'_>,
-        mut source: Vec<Level>,
-        rendered: &[Level],
+        mut source: Vec<TreeStep>,
+        rendered: &[TreeStep],
         key: Option<NodeId>,
         name: &str,
     ) -> Option<Span> {
         let tree = self.plain_tree;
-        let target = rendered.last()?.node;
+        let target = rendered.last()?.node();
         for pair in rendered.windows(2) {
             let parent = *source.last()?;
-            let child = match pair[1].step? {
-                TreeStep::Key(key) => input
-                    .get(parent.node, tree.key(key))
-                    .map(|entry| Level { step: Some(TreeStep::Key(entry.key)), node: entry.value }),
+            let child = match pair[1] {
+                TreeStep::Key(key, _) => {
+                    let entry = input.get(parent.node(), tree.key(key));
+                    entry.map(|entry| TreeStep::Key(entry.key, entry.value))
+                }
                 TreeStep::Item(index, _) => {
-                    let items = input.items(parent.node);
-                    if items.len() != tree.items(pair[0].node).len() {
+                    let items = input.items(parent.node());
+                    if items.len() != tree.items(pair[0].node()).len() {
                         return None;
                     }
-                    Some(Level { step: pair[1].step, node: items[index] })
+                    Some(TreeStep::Item(index, items[index]))
                 }
             };
             let Some(child) = child else {
@@ -218,9 +201,9 @@ impl Probe<'_, '_> {
         }
         let found = *source.last()?;
         // Flux substitutes a variable only after the render.
-        let is_equal = input.value(found.node) == tree.value(target)
-            || input.key(found.node) == tree.key(target)
-            || input.key(found.node).starts_with("${");
+        let is_equal = input.value(found.node()) == tree.value(target)
+            || input.key(found.node()) == tree.key(target)
+            || input.key(found.node()).starts_with("${");
         if rendered.len() > 1 && !is_equal {
             return None;
         }
@@ -232,42 +215,17 @@ impl Probe<'_, '_> {
                 find_key(input, &source, tree.key(key))
             }
             Some(_) => Some(mark_entry(input, found)),
-            None if input.is_collection(found.node) || input.span(found.node).is_empty() => {
+            None if input.is_collection(found.node()) || input.span(found.node()).is_empty() => {
                 Some(mark_entry(input, found))
             }
-            None => Some(input.span(found.node)),
+            None => Some(input.span(found.node())),
         }
     }
 }
 
-/// Lists the nodes from the root to an offset. Of two equal keys, it follows the one that is there.
-fn list_levels(tree: &Tree<'_>, offset: u32) -> Option<Vec<Level>> {
-    let mut node = tree.root()?;
-    let mut levels = vec![Level { step: None, node }];
-    for step in tree.way_to(offset) {
-        node = match step {
-            TreeStep::Key(key) => {
-                tree.written_pairs(node).iter().find(|(other, _)| *other == key)?.1
-            }
-            TreeStep::Item(_, item) => item,
-        };
-        levels.push(Level { step: Some(step), node });
-    }
-    Some(levels)
-}
-
-/// Returns the whole key or value at an offset.
-pub(super) fn find_scalar(tree: &Tree<'_>, offset: u32) -> Option<Span> {
-    let level = list_levels(tree, offset)?.pop()?;
-    let key = level.key().map(|key| tree.span(key)).filter(|key| offset < key.end);
-    Some(key.unwrap_or(tree.span(level.node)))
-}
-
-/// Returns the keys that lead to an offset, and the collection that has what is there.
-pub(super) fn find_surroundings(tree: &Tree<'_>, offset: u32) -> Option<(Vec<NodeId>, NodeId)> {
-    let levels = list_levels(tree, offset)?;
-    let parent = levels[levels.len().saturating_sub(2)].node;
-    Some((levels.into_iter().filter_map(Level::key).collect(), parent))
+/// Lists the steps to an offset. The first one leads to the root, as to an item of its file.
+fn list_levels(tree: &Tree<'_>, offset: u32) -> Option<Vec<TreeStep>> {
+    Some([vec![TreeStep::Item(0, tree.root()?)], tree.way_to(offset)].concat())
 }
 
 fn is_blank(tree: &Tree<'_>, node: NodeId) -> bool {
@@ -275,21 +233,21 @@ fn is_blank(tree: &Tree<'_>, node: NodeId) -> bool {
 }
 
 /// Returns a key that stands for a map or list. Its values are left out, because one may be secret.
-fn mark_entry(input: &Tree<'_>, entry: Level) -> Span {
-    let first = input.written_pairs(entry.node).first().map(|(key, _)| *key);
+fn mark_entry(input: &Tree<'_>, entry: TreeStep) -> Span {
+    let first = input.written_pairs(entry.node()).first().map(|(key, _)| *key);
     // The `value` of a JSON patch says nothing about the entry.
     let key = entry.key().filter(|key| input.key(*key) != "value").or(first).or(entry.key());
-    key.map_or(Span::at(input.span(entry.node).range().start), |key| input.span(key))
+    key.map_or(Span::at(input.span(entry.node()).range().start), |key| input.span(key))
 }
 
 /// Returns the key of the last level, unless the template has chosen the rendered `name`.
-fn find_key(input: &Tree<'_>, source: &[Level], name: &str) -> Option<Span> {
+fn find_key(input: &Tree<'_>, source: &[TreeStep], name: &str) -> Option<Span> {
     let [.., parent, entry] = source else { return None };
     let key = entry.key()?;
     if input.key(key) == name {
         return Some(input.span(key));
     }
     // A JSON patch has the key at the end of its path.
-    let is_in_path = string_field(input, parent.node, "path")?.rsplit('/').next() == Some(name);
-    is_in_path.then_some(input.span(input.get(parent.node, "path")?.value))
+    let is_in_path = string_field(input, parent.node(), "path")?.rsplit('/').next() == Some(name);
+    is_in_path.then_some(input.span(input.get(parent.node(), "path")?.value))
 }

@@ -54,7 +54,7 @@ impl SourceMap<'_> {
         if is_literal {
             return None;
         }
-        let expression = expression.map(|place| sources.get(place.file).slice(place.span))?;
+        let expression = expression.map(|place| sources.slice(place))?;
         let adds_quotes = expression.starts_with(QUOTES) || expression.contains("quote");
         let keeps_type = expression.contains("toYaml") || expression.contains("toJson");
         if keeps_type || adds_quotes == needs_quotes {

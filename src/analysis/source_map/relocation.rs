@@ -1,6 +1,5 @@
 //! Moves a finding from rendered text to the line that the user can edit.
 
-use super::empty_data::explain_empty_data;
 use super::origins::start_of;
 use super::trials::{Effort, FindingOrigin, is_about_key};
 use super::{Reach, SourceMap};
@@ -12,30 +11,16 @@ use crate::base::source::{FileId, Place};
 const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
 
 impl SourceMap<'_> {
-    /// Like [`Self::relocate_finding`]. The summary has no position, and so says nothing about a guess.
-    pub(crate) fn relocate(&self, finding: &mut Finding) {
-        if self.move_to_origin(finding) {
-            finding.set_message(finding.to_message().append(GUESSED_LINE));
-        }
-    }
-
     /// Moves a finding in rendered text to its origin, or else adds the source as a related
     /// location. A finding about a removed entry moves to the place of the removal.
-    pub(crate) fn relocate_finding(&self, finding: &mut Finding) {
-        if self.move_to_origin(finding) {
-            finding.message += GUESSED_LINE;
-        }
-    }
-
-    /// Returns whether the new position is a guess.
-    fn move_to_origin(&self, finding: &mut Finding) -> bool {
+    pub(crate) fn relocate(&self, finding: &mut Finding) {
         let place = finding.place;
         let found = self.find_origin(finding);
         let origin = found.map(|origin| origin.place);
         let effort = Effort::for_finding(finding);
         let replaced = self.explain_replaced_entry(finding);
         for label in &mut finding.related {
-            let name = self.sources.get(label.place.file).slice(label.place.span);
+            let name = self.sources.slice(label.place);
             let origin = self.find_place_origin(label.place, name, effort);
             label.place = origin.map_or(label.place, |origin| origin.place);
         }
@@ -43,13 +28,12 @@ impl SourceMap<'_> {
             let origin = self.find_place_origin(cause.place, cause.field.last_name(), effort);
             cause.place = origin.map_or(cause.place, |origin| origin.place);
         }
-        let template = || self.find_template(place);
         if let Some(origin) = found {
             self.respell_fix(finding, origin);
         }
         if let Some(help) = self
             .explain_quotes(finding, origin, effort)
-            .or_else(|| explain_empty_data(finding, origin, template, self.sources))
+            .or_else(|| self.explain_empty_data(finding, origin))
             .or_else(|| self.explain_replaced_list(finding, origin?))
             .or(replaced)
         {
@@ -67,12 +51,14 @@ impl SourceMap<'_> {
             finding.related.extend(
                 entry.map(|place| Label { place, text: "rendered from this file".to_owned() }),
             );
-            return false;
+            return;
         };
         finding.place = origin.place;
         self.explain_missing_index(finding);
         self.explain_shallow_insertion(finding, place);
-        origin.is_guess && effort != Effort::Guess && self.sources.probes.is_some()
+        if origin.is_guess && effort != Effort::Guess && self.sources.probes.is_some() {
+            finding.set_message(finding.to_message().append(GUESSED_LINE));
+        }
     }
 
     pub(super) fn find_template(&self, place: Place) -> Option<FileId> {
@@ -102,7 +88,7 @@ impl SourceMap<'_> {
 
     /// The key that a finding is about. That of an unknown capability is its value.
     pub(super) fn name_key<'f>(&self, finding: &'f Finding) -> &'f str {
-        let marked = self.sources.get(finding.place.file).slice(finding.place.span);
+        let marked = self.sources.slice(finding.place);
         finding
             .value
             .as_deref()

@@ -4,7 +4,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use super::overlays::OutputName;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::Span;
+use crate::base::source::{Place, Span};
 use crate::base::yaml::{NodeId, Tree, TreeStep};
 
 pub(super) const QUOTES: [char; 2] = ['"', '\''];
@@ -57,30 +57,20 @@ impl<'t> RenderedValue<'t> {
         let mut value = Self::for_object(tree, node);
         let mut path = Vec::new();
         for step in tree.way_to(offset) {
-            match step {
-                TreeStep::Key(key) => {
-                    value.key = tree.key(key);
-                    path.push(value.with_scalar(tree, key, true));
-                    let Some(entry) = tree.get(node, value.key) else {
-                        return path;
-                    };
-                    if offset < tree.span(key).end {
-                        return path;
-                    }
-                    value.keys.push(Word::new(value.key));
-                    node = entry.value;
-                    let name = tree.get(node, "name");
-                    value.names.extend(name.map(|name| Word::new(tree.key(name.value))));
+            node = step.node();
+            if let Some(key) = step.key() {
+                value.key = tree.key(key);
+                path.push(value.with_scalar(tree, key, true));
+                if offset < tree.span(key).end {
+                    return path;
                 }
-                TreeStep::Item(_, item) => {
-                    node = item;
-                    if let Some(identity) = find_identity(tree, item) {
-                        value.names.push(Word::new(tree.key(identity)));
-                        let key = tree.get(item, "name").map_or("version", |_| "name");
-                        let name = value.with_scalar(tree, identity, false);
-                        path.push(Self { key, ..name });
-                    }
-                }
+                value.keys.push(Word::new(value.key));
+                let name = tree.get(node, "name");
+                value.names.extend(name.map(|name| Word::new(tree.key(name.value))));
+            } else if let Some(identity) = find_identity(tree, node) {
+                value.names.push(Word::new(tree.key(identity)));
+                let key = tree.get(node, "name").map_or("version", |_| "name");
+                path.push(Self { key, ..value.with_scalar(tree, identity, false) });
             }
         }
         if !tree.is_collection(node) {
@@ -90,10 +80,7 @@ impl<'t> RenderedValue<'t> {
     }
 
     fn for_object(tree: &'t Tree<'_>, root: NodeId) -> Self {
-        let field = |path: &[&str]| {
-            let node = path.iter().try_fold(root, |node, key| Some(tree.get(node, key)?.value));
-            node.map(|node| tree.key(node))
-        };
+        let field = |path: &[&str]| tree.follow(root, path).map(|node| tree.key(node));
         let name = field(&["metadata", "name"]).unwrap_or_default();
         let names = [
             field(&["metadata", "namespace"]),
@@ -145,51 +132,28 @@ pub(super) struct Enclosure {
 
 /// Lists the map entries and list items around `offset`, innermost first.
 pub(super) fn list_enclosures(tree: &Tree<'_>, offset: u32) -> Vec<Enclosure> {
-    let mut enclosures = Vec::new();
-    let mut node = tree.root();
-    for step in tree.way_to(offset) {
-        match step {
-            TreeStep::Key(key) => {
-                let entry = node.and_then(|node| tree.get(node, tree.key(key)));
-                node = entry.map(|entry| entry.value);
-                let value = node.unwrap_or(key);
-                enclosures.push(Enclosure {
-                    span: tree.span(key).to(tree.span(value)),
-                    is_item: false,
-                    is_named: offset <= tree.span(value).start,
-                });
-            }
-            TreeStep::Item(_, item) => {
-                node = Some(item);
-                let first_key = tree.entries(item).next().map(|entry| entry.key);
-                enclosures.push(Enclosure {
-                    span: tree.span(item),
-                    is_item: true,
-                    is_named: [Some(item), first_key, find_identity(tree, item)]
-                        .into_iter()
-                        .any(|name| name.is_some_and(|name| tree.span(name).start == offset)),
-                });
-            }
+    let describe = |step: TreeStep| match step {
+        TreeStep::Key(key, value) => Enclosure {
+            span: tree.span(key).to(tree.span(value)),
+            is_item: false,
+            is_named: offset <= tree.span(value).start,
+        },
+        TreeStep::Item(_, item) => {
+            let first_key = tree.entries(item).next().map(|entry| entry.key);
+            let mut names = [Some(item), first_key, find_identity(tree, item)].into_iter();
+            let is_named =
+                names.any(|name| name.is_some_and(|name| tree.span(name).start == offset));
+            Enclosure { span: tree.span(item), is_item: true, is_named }
         }
-    }
-    enclosures.reverse();
-    enclosures
+    };
+    tree.way_to(offset).into_iter().rev().map(describe).collect()
 }
 
-/// Returns the value of the key at `span`, if that is a scalar.
-pub(super) fn find_scalar_value(tree: &Tree<'_>, span: Span) -> Option<Span> {
-    let mut node = tree.root()?;
-    let mut is_key = false;
-    for step in tree.way_to(span.start) {
-        (node, is_key) = match step {
-            TreeStep::Key(key) => {
-                (tree.get(node, tree.key(key))?.value, span.start < tree.span(key).end)
-            }
-            TreeStep::Item(_, item) => (item, false),
-        };
-    }
-    let value = tree.span(node);
-    (is_key && !tree.is_collection(node) && !value.is_empty()).then_some(value)
+/// Returns the value of the key at `place`, if that is a scalar.
+pub(super) fn find_scalar_value(tree: &Tree<'_>, place: Place) -> Option<Place> {
+    let value = tree.locate(place.span.start)?.value?;
+    let span = tree.span(value);
+    (!tree.is_collection(value) && !span.is_empty()).then_some(Place { span, ..place })
 }
 
 /// Returns the name or version of a list item.
@@ -201,6 +165,5 @@ pub(super) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
 
 /// Returns a field of an object's `metadata`.
 pub(super) fn object_field<'t>(tree: &'t Tree<'_>, object: NodeId, key: &str) -> Option<&'t str> {
-    let metadata = tree.get(object, "metadata")?.value;
-    Some(tree.key(tree.get(metadata, key)?.value))
+    Some(tree.key(tree.follow(object, &["metadata", key])?))
 }

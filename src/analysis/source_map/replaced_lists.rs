@@ -2,9 +2,8 @@
 
 use super::SourceMap;
 use super::rendered_value::QUOTES;
-use super::rendered_value::find_scalar_value;
 use crate::analysis::messages::quoted;
-use crate::analysis::probes::texts::{DataText, ParsedData};
+use crate::analysis::probes::texts::{DataText, ParsedData, parse_data};
 use crate::base::finding::Finding;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::rendering::Rendering;
@@ -43,10 +42,7 @@ impl SourceMap<'_> {
             finding.related.first().map(|label| label.place).filter(|place| {
                 self.sources.change_of(place.file).is_some_and(FileChange::is_in_base)
             });
-        let removed = removed.map(|place| {
-            let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
-            self.sources.get(place.file).slice(value.unwrap_or(place.span))
-        });
+        let removed = removed.map(|place| self.sources.slice(self.find_value(place)));
         let value = removed.map(|text| text.trim_matches(QUOTES)).or(finding.value.as_deref());
         let value = value.filter(|value| !value.is_empty())?;
         let mut places = finding.related.iter().map(|label| label.place).chain([finding.place]);
@@ -70,10 +66,8 @@ impl SourceMap<'_> {
         {
             return None;
         }
-        let files =
-            rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file))));
-        let files: Vec<_> = files.collect();
-        let texts = files.iter().flat_map(|(data, parsed)| parsed.list_texts(data, true));
+        let files = parse_data(&rendering.data, true, sources);
+        let texts = files.iter().flat_map(ParsedData::list_texts);
         let texts: Vec<_> = texts.filter(|text| text.is_values).collect();
         for lost in &texts {
             for path in list_holders(&lost.document.tree, lost.root, value) {
@@ -103,15 +97,11 @@ fn find_list_without(
 ) -> Option<Place> {
     let tree = &text.document.tree;
     let subchart = lost.data.defaults_of.as_deref().filter(|name| !name.is_empty());
-    let mut key = None;
-    let mut node = text.root;
-    for name in subchart.into_iter().chain(path.iter().copied()) {
-        let entry = tree.get(node, name)?;
-        key = Some(entry.key);
-        node = entry.value;
-    }
-    let is_replacement = tree.is_collection(node) && !has_value(tree, node, value);
-    is_replacement.then_some(Place { file: text.data.file, span: tree.span(key?) })
+    let keys = [subchart.as_slice(), path].concat();
+    let (key, parents) = keys.split_last()?;
+    let list = tree.get(tree.follow(text.root, parents)?, key)?;
+    let is_replacement = tree.is_collection(list.value) && !has_value(tree, list.value, value);
+    is_replacement.then_some(Place { file: text.data.file, span: tree.span(list.key) })
 }
 
 /// Lists the keys that lead to each outermost list with `value`.

@@ -1,21 +1,18 @@
 //! Expresses the fix of a rendered value as an edit of what the user wrote.
 
 use super::SourceMap;
-use super::probed::{find_scalar, find_surroundings};
 use super::rendered_value::QUOTES;
-use super::trials::Effort;
-use super::trials::FindingOrigin;
+use super::trials::{Effort, FindingOrigin};
 use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::source::{FileId, Place, Source, Span};
+use crate::base::source::{Place, Source, Span};
 use crate::base::yaml;
 
 /// What a fix may change in the values or in a patch.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) enum SourceFix {
-    /// One key or value.
-    Text(FileId, Edit),
-    /// The entries of this map or list.
-    Entries(Place),
+pub(crate) struct SourceFix {
+    pub place: Place,
+    /// What replaces the key or value. Without it, the entries of the map or list may change.
+    pub text: Option<String>,
 }
 
 impl SourceMap<'_> {
@@ -34,12 +31,14 @@ impl SourceMap<'_> {
         }
         let fix = finding.fix.as_ref()?;
         if self.find_edited_scalar(fix, place).is_some() {
-            return Some(SourceFix::Text(origin.place.file, self.move_edit(fix, place, origin)?));
+            let Edit { span, text } = self.move_edit(fix, place, origin)?;
+            return Some(SourceFix { place: Place { span, ..origin.place }, text: Some(text) });
         }
         let span = self.files.with_inner_tree(origin.place, |tree| {
-            find_surroundings(tree, origin.place.span.start).map(|(_, parent)| tree.span(parent))
+            let location = tree.locate(origin.place.span.start)?;
+            Some(tree.span(*location.collections.first().unwrap_or(&location.node)))
         })?;
-        Some(SourceFix::Entries(Place { span, ..origin.place }))
+        Some(SourceFix { place: Place { span, ..origin.place }, text: None })
     }
 
     /// Whether a finding is in the output of a renderer, and its fix cannot be made at its origin.
@@ -56,7 +55,7 @@ impl SourceMap<'_> {
         if source.rendered_from().is_none() || edit.text != format!("\"{rendered}\"") {
             return;
         }
-        let written = self.sources.get(origin.place.file).slice(origin.place.span);
+        let written = self.sources.slice(origin.place);
         if written.trim_matches(QUOTES) == rendered
             && (!origin.is_guess || self.sources.probes.is_none())
         {
@@ -100,7 +99,8 @@ impl SourceMap<'_> {
     fn find_edited_scalar<'f>(&self, fix: &'f Fix, place: Place) -> Option<(Span, &'f Edit)> {
         let [edit] = fix.edits.as_slice() else { return None };
         // A finding can mark a part of a value, such as its unit.
-        let span = self.files.with_tree(place, |tree| find_scalar(tree, place.span.start))?;
+        let locate = |tree: &yaml::Tree<'_>| Some(tree.span(tree.locate(place.span.start)?.node));
+        let span = self.files.with_tree(place, locate)?;
         let is_word = |text: &str| !text.is_empty() && !text.contains('\n') && !text.contains(": ");
         let old = self.sources.get(place.file).slice(span);
         (span.to(edit.span) == span && is_word(old) && (span != edit.span || is_word(&edit.text)))

@@ -5,7 +5,6 @@ use std::sync::OnceLock;
 
 use super::SourceMap;
 use super::origins::OriginSearch;
-use super::probed::find_surroundings;
 use super::rendered_value::{RenderedValue, find_scalar_value};
 use crate::analysis::probes::markers::render_marked_guesses;
 use crate::base::finding::{Finding, Severity};
@@ -85,7 +84,7 @@ impl<'s> SourceMap<'s> {
         });
         let mut guesses = groups.unwrap_or_default().concat();
         guesses.retain(|guess| {
-            self.files.with_inner_tree(*guess, |tree| find_scalar_value(tree, guess.span)).is_some()
+            self.files.with_inner_tree(*guess, |tree| find_scalar_value(tree, *guess)).is_some()
         });
         guesses.extend(self.list_literals(start));
         guesses
@@ -100,9 +99,7 @@ impl<'s> SourceMap<'s> {
 
     /// A key stands for its value, unless it is the `name` that the finding is about.
     fn find_marked_scalar(&self, place: Place, name: &str) -> Place {
-        let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
-        let is_named = self.sources.get(place.file).slice(place.span) == name;
-        value.filter(|_| !is_named).map_or(place, |span| Place { span, ..place })
+        if self.sources.slice(place) == name { place } else { self.find_value(place) }
     }
 
     /// Returns `None` if the rendering at `position` has no trials left.
@@ -161,7 +158,7 @@ impl<'s> SourceMap<'s> {
     /// Returns the place at which a template spells out the key at `place`, or that of the value there.
     pub(super) fn find_template_key(&self, place: Place, effort: Effort) -> Option<Place> {
         let span = self.files.with_tree(place, |tree| {
-            Some(tree.span(*find_surroundings(tree, place.span.start)?.0.last()?))
+            Some(tree.span(*tree.locate(place.span.start)?.keys.last()?))
         })?;
         let key = Place { span, ..place };
         match self.try_guesses(key, &self.list_literals(key), effort) {

@@ -7,8 +7,7 @@ use crate::base::source::Place;
 impl SourceMap<'_> {
     /// Returns the only input that gives the variable at `usage` the value at `place`.
     pub(super) fn find_variable(&self, usage: Place, place: Place) -> Option<Place> {
-        let read =
-            |place: Place| self.sources.get(place.file).slice(place.span).trim_matches(QUOTES);
+        let read = |place: Place| self.sources.slice(place).trim_matches(QUOTES);
         let expression = read(usage).strip_prefix("${")?;
         let name = expression.split(['}', ':', '=']).next()?;
         let data = self.sources.list_renderings(place.file).flat_map(|(_, job)| &job.data);
@@ -16,11 +15,8 @@ impl SourceMap<'_> {
             let key = RenderedValue { text: name, key: name, is_key: true, ..path.last()?.clone() };
             Some(search.list_equal(&key, data))
         })?;
-        let mut values = Vec::new();
-        for key in keys {
-            let span = self.files.with_inner_tree(key, |tree| find_scalar_value(tree, key.span));
-            values.extend(span.map(|span| Place { span, ..key }));
-        }
+        let find_value = |key| self.files.with_inner_tree(key, |tree| find_scalar_value(tree, key));
+        let mut values: Vec<Place> = keys.into_iter().filter_map(find_value).collect();
         values.retain(|value| read(*value) == read(place));
         values.dedup();
         let [only] = values[..] else { return None };

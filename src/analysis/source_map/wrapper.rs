@@ -2,34 +2,24 @@
 
 use crate::analysis::embedded::{MANAGED_PROFILE, string_field};
 use crate::base::source::Span;
-use crate::base::yaml::{Tree, TreeStep, YamlDocument};
+use crate::base::yaml::{Tree, TreeStep};
 
 /// Maps a span in an extracted manifest to the same field of the object at `object` in its wrapper.
 /// A field that the wrapper lacks maps to the nearest enclosing key.
 pub(super) fn locate_in_wrapper(
     extracted: &Tree<'_>,
     span: Span,
-    wrapper: &[YamlDocument<'_>],
+    tree: &Tree<'_>,
     object: Span,
 ) -> Option<Span> {
-    let following = wrapper.partition_point(|document| document.span.start <= object.start);
-    let tree = &wrapper.get(following.checked_sub(1)?)?.tree;
-    let mut node = tree.root()?;
-    for step in tree.way_to(object.start) {
-        if tree.span(node) == object {
-            break;
-        }
-        node = match step {
-            TreeStep::Key(key) => tree.get(node, tree.key(key))?.value,
-            TreeStep::Item(_, item) => item,
-        };
-    }
+    let inner = tree.way_to(object.start).into_iter().map(TreeStep::node);
+    let mut node = tree.root().into_iter().chain(inner).find(|map| tree.span(*map) == object)?;
     let is_managed = string_field(tree, node, "kind") == Some(MANAGED_PROFILE);
     let mut nearest_key = tree.span(tree.get(node, "kind")?.key);
     for (depth, step) in extracted.way_to(span.start).into_iter().enumerate() {
         let next = match step {
             TreeStep::Item(index, _) => tree.items(node).get(index).copied(),
-            TreeStep::Key(key) => {
+            TreeStep::Key(key, _) => {
                 let mut entry = tree.get(node, extracted.key(key));
                 if is_managed && depth == 0 && extracted.key(key) == "spec" {
                     entry = tree.get(entry?.value, "cloudProfile");

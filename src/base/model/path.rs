@@ -134,7 +134,7 @@ impl FieldPath {
     /// The path of the key or value at an offset, from the root of its document.
     pub(crate) fn at(tree: &Tree<'_>, offset: u32) -> Self {
         tree.way_to(offset).into_iter().fold(Self::ROOT, |path, step| match step {
-            TreeStep::Key(key) => path.field(tree.key(key)),
+            TreeStep::Key(key, _) => path.field(tree.key(key)),
             TreeStep::Item(index, _) => path.index(index),
         })
     }

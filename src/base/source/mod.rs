@@ -619,6 +619,11 @@ impl Sources {
         &self.files[id.0 as usize]
     }
 
+    /// The text at a place.
+    pub(crate) fn slice(&self, place: Place) -> &str {
+        self.get(place.file).slice(place.span)
+    }
+
     /// Formats the start of a location as `file:line:column`.
     #[must_use]
     pub fn place_of(&self, place: Place) -> String {

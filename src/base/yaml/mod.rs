@@ -37,7 +37,7 @@ pub(crate) use copy::EditStep;
 pub use decode::decode_text;
 pub(crate) use decode::decode_with_encoding;
 pub(crate) use json::looks_like_json;
-pub(crate) use locate::TreeStep;
+pub(crate) use locate::{Location, TreeStep};
 pub(crate) use masking::{accept_placeholders, read_with_placeholders};
 pub(crate) use placeholder::{
     find_placeholders, may_have_markers, replace_placeholders, scan_placeholders,

@@ -43,8 +43,7 @@ pub(super) use patch::{PatchedFile, print_patch};
 use protection::Protection;
 pub(super) use protection::print_refused_edit;
 pub(super) use refusals::Refusals;
-use resolution::LandscapeEdits;
-pub(super) use resolution::{FileEdits, SourceEditError};
+use resolution::{Cause, FileEdits, LandscapeEdits, SourceEditError};
 
 /// The last midnight that RFC 3339 can represent, 9999-12-31.
 const LAST_MIDNIGHT: i64 = 253_402_214_400;
@@ -337,24 +336,26 @@ impl EditCommand {
         let resolved = match resolved {
             Ok(resolved) => resolved,
             // The edit of the rendered output shows what to do by hand.
-            Err(error) if self.mode.diff && plans.len() == 1 => {
+            Err(errors) if self.mode.diff && plans.len() == 1 => {
                 let edits = &plans[0].1;
                 let text = |file: &FileId| (*file, edits.sources.get(*file).text().to_owned());
                 let texts = edits.descriptions.keys().map(text).collect();
                 print_diffs(&loaded.sources, &texts, color, io)?;
-                let describe = |error| format!("warning: this diff shows rendered output: {error}");
-                print_warnings(plans, &Vec::from_iter(error.list().iter().map(describe)), io);
+                let prefix = "warning: this diff shows rendered output: ";
+                let warnings = errors.iter().map(|error| format!("{prefix}{}", error.message));
+                print_warnings(plans, &Vec::from_iter(warnings), io);
                 *outcome = EditOutcome::Blocked;
                 return Ok(true);
             }
-            Err(error) => {
+            Err(errors) => {
                 // They explain why the plans differ.
-                let plans_differ = matches!(error, SourceEditError::Conflict { .. })
-                    || error.list().iter().any(|error| find_idle_landscape(error, plans).is_some());
+                let plans_differ = errors.iter().any(|SourceEditError { cause, .. }| {
+                    matches!(cause, Cause::Conflict) || find_idle_landscape(cause, plans).is_some()
+                });
                 if plans_differ || self.mode.diff {
                     print_warnings(plans, &[], io);
                 }
-                self.print_refusal("", &error, plans, io);
+                self.print_refusal("", &errors, plans, io);
                 *outcome = EditOutcome::Blocked;
                 return Ok(false);
             }
@@ -392,14 +393,14 @@ impl EditCommand {
     fn print_refusal(
         &self,
         prefix: &str,
-        error: &SourceEditError,
+        errors: &[SourceEditError],
         plans: &[LandscapeEdits<'_>],
         io: &mut Io<'_>,
     ) {
         let mut advice = Vec::new();
-        for error in error.list() {
-            io.complain(&format!("{prefix}{error}"));
-            advice.extend(self.advise(error, plans, io));
+        for SourceEditError { message, cause } in errors {
+            io.complain(&format!("{prefix}{message}"));
+            advice.extend(self.advise(cause, plans, io));
         }
         for (index, line) in advice.iter().enumerate() {
             if !advice[..index].contains(line) {
@@ -409,14 +410,9 @@ impl EditCommand {
     }
 
     /// Returns the lines that say how to get past an error. Following them must not lead back to it.
-    fn advise(
-        &self,
-        error: &SourceEditError,
-        plans: &[LandscapeEdits<'_>],
-        io: &Io<'_>,
-    ) -> Vec<String> {
+    fn advise(&self, cause: &Cause, plans: &[LandscapeEdits<'_>], io: &Io<'_>) -> Vec<String> {
         let can_edit_all = || !self.edit_all && FileEdits::resolve(plans, true, io).is_ok();
-        if let Some(name) = find_idle_landscape(error, plans)
+        if let Some(name) = find_idle_landscape(cause, plans)
             && !can_edit_all()
         {
             return vec![format!(
@@ -425,60 +421,59 @@ impl EditCommand {
                  {name}=FILE`), or make the edit by hand"
             )];
         }
-        let help = match error {
-            SourceEditError::SeparateSources { landscapes } => {
-                let flags = landscapes.iter().map(|name| format!("--landscape {name}"));
+        let mut landscapes = plans.iter().map(|(loaded, _)| loaded.landscape());
+        let help = match cause {
+            Cause::SeparateSources => {
+                let flags = landscapes.flatten().map(|name| format!("--landscape {name}"));
                 let all = can_edit_all().then_some("help: use --all-profiles to edit all of them");
                 return flags.chain(all.map(str::to_owned)).collect();
             }
-            SourceEditError::SideEffect { is_selected: false, .. } => {
+            Cause::SideEffect(name) if landscapes.all(|planned| planned != name.as_deref()) => {
                 "to change only this landscape, put the edit into a patch or values file of its own; \
                  --diff shows it. To change all that share the source, omit --landscape, and pass \
                  their directories or no path"
             }
-            SourceEditError::SideEffect { .. } if self.edit_all => {
+            Cause::SideEffect(_) if self.edit_all => {
                 "if --profile or --profile-name excludes a profile that shares the source, omit it; \
                  otherwise make the edit by hand"
             }
-            SourceEditError::SideEffect { .. } => {
+            Cause::SideEffect(_) => {
                 "if profiles share the source, edit them together with --all-profiles; otherwise \
                  make the edit by hand"
             }
-            SourceEditError::UnplannedChange { .. } => {
+            Cause::UnplannedChange => {
                 "a patch may address a list item by an index that the edit shifts; make the edit \
                  by hand, and update the patch"
             }
-            SourceEditError::Conflict { .. } if can_edit_all() => {
+            Cause::Conflict if can_edit_all() => {
                 "use --all-profiles to also edit the files that the landscapes do not share"
             }
             // Such a report is only available for one landscape at a time.
-            SourceEditError::Conflict { .. } if self.format == ReportFormat::Data => {
+            Cause::Conflict if self.format == ReportFormat::Data => {
                 "make the edit by hand; --diff with --landscape shows what each landscape needs"
             }
-            SourceEditError::Conflict { .. } if self.is_preview() => {
-                "compare the plans of the landscapes above"
-            }
-            SourceEditError::Conflict { .. } => {
+            Cause::Conflict if self.is_preview() => "compare the plans of the landscapes above",
+            Cause::Conflict => {
                 "run the command without --write and --diff to compare the plans of the landscapes"
             }
-            SourceEditError::Embedded { .. } => "--diff shows the edit",
-            SourceEditError::Untraceable { obstacle: TransferObstacle::ShiftedPatch, .. } => {
+            Cause::Embedded => "--diff shows the edit",
+            Cause::Untraceable(TransferObstacle::ShiftedPatch, _) => {
                 "make the edit by hand, and update the index in the patch; --diff for one \
                  landscape shows the intended result"
             }
-            SourceEditError::Untraceable { obstacle, .. } if obstacle.is_in_template() => {
+            Cause::Untraceable(obstacle, _) if obstacle.is_in_template() => {
                 "edit the template so that it passes the field on or writes the new form, and \
                  repeat the command; --diff for one landscape shows the intended result"
             }
-            SourceEditError::Untraceable { .. } if plans.len() > 1 => {
+            Cause::Untraceable(..) if plans.len() > 1 => {
                 "a template or patch may drop or override the field; --diff with --landscape \
                  shows the intended result"
             }
-            SourceEditError::Untraceable { .. } => {
+            Cause::Untraceable(..) => {
                 "a template or patch may drop or override the field; --diff shows the intended \
                  result"
             }
-            SourceEditError::Render(_) | SourceEditError::Several(_) => return Vec::new(),
+            Cause::Render => return Vec::new(),
         };
         vec![format!("help: {help}")]
     }
@@ -606,13 +601,8 @@ fn replace_source(source: &Source, new: &str, cwd: &Path) -> io::Result<()> {
 }
 
 /// Returns the landscape that an edit would change, if its own plan says why it has no edit.
-fn find_idle_landscape<'e>(
-    error: &'e SourceEditError,
-    plans: &[LandscapeEdits<'_>],
-) -> Option<&'e str> {
-    let SourceEditError::SideEffect { landscape: Some(name), .. } = error else {
-        return None;
-    };
+fn find_idle_landscape<'e>(cause: &'e Cause, plans: &[LandscapeEdits<'_>]) -> Option<&'e str> {
+    let Cause::SideEffect(Some(name)) = cause else { return None };
     let (_, edits) = plans.iter().find(|(loaded, _)| loaded.landscape() == Some(name))?;
     (edits.descriptions.is_empty() && !edits.warnings.is_empty()).then_some(name)
 }

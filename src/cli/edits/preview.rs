@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use super::resolution::LandscapeEdits;
 use super::{
-    EditCommand, EditOutcome, FileEdits, PendingEdits, ReportFormat, SourceEditError,
+    Cause, EditCommand, EditOutcome, FileEdits, PendingEdits, ReportFormat, SourceEditError,
     print_warnings,
 };
 use crate::base::progress::Step;
@@ -40,13 +40,13 @@ impl EditCommand {
             }
             results.push_back((result, messages));
         }
-        let mut refusal = None;
+        let mut refusal = Vec::new();
         if plans.len() < landscapes.len() {
             *outcome = EditOutcome::Blocked;
         } else {
             refusal = self.predict_outcome(&plans, outcome, io);
         }
-        let obstacle = refusal.is_some().then_some(WriteObstacle::Sources);
+        let obstacle = (!refusal.is_empty()).then_some(WriteObstacle::Sources);
         let mut unprinted = plans.chunks_mut(1);
         let exit = runner::for_each_landscape(landscapes, io, &mut |_, io| {
             let Some((result, messages)) = results.pop_front() else { return Ok(Exit::Success) };
@@ -59,9 +59,7 @@ impl EditCommand {
             }
             Ok(exit)
         })?;
-        if let Some(error) = refusal {
-            self.print_refusal("warning: this edit cannot be written: ", &error, &plans, io);
-        }
+        self.print_refusal("warning: this edit cannot be written: ", &refusal, &plans, io);
         Ok(exit)
     }
 
@@ -80,18 +78,18 @@ impl EditCommand {
         plans: &[LandscapeEdits<'_>],
         outcome: &mut EditOutcome,
         io: &Io<'_>,
-    ) -> Option<SourceEditError> {
+    ) -> Vec<SourceEditError> {
         if *outcome != EditOutcome::Previewed || self.display.quiet {
-            return None;
+            return Vec::new();
         }
-        let error = FileEdits::resolve(plans, self.edit_all, io).err()?;
-        if matches!(error, SourceEditError::SeparateSources { .. })
+        let Err(errors) = FileEdits::resolve(plans, self.edit_all, io) else { return Vec::new() };
+        if matches!(errors[0].cause, Cause::SeparateSources)
             && FileEdits::resolve(plans, true, io).is_ok()
         {
             *outcome = EditOutcome::PreviewedInSeveral;
-            return None;
+            return Vec::new();
         }
         *outcome = EditOutcome::Blocked;
-        Some(error)
+        errors
     }
 }

@@ -3,9 +3,7 @@
 //! An edit of rendered output is transferred to its source files. Every landscape that uses them is
 //! then rendered again, and must differ by exactly the edits that were planned for it.
 
-use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
 use serde_json::Value;
 
@@ -16,12 +14,14 @@ use crate::base::progress::Step;
 use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::base::yaml;
 use crate::edit::{
-    FileTexts, Transfer, TransferObstacle, changed_paths, find_dropped_comments, first_difference,
+    FileTexts, Transfer, TransferObstacle, UnresolvedChange, changed_paths, find_dropped_comments,
     input_files, is_template,
 };
 use crate::host::{CliError, Io};
-use crate::input::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::input::landscapes::LandscapePreview;
 use crate::input::runner::LoadedInputs;
+
+const SEPARATE_SOURCES: &str = "the landscapes do not share the edited source; select one:";
 
 /// The edits that a command planned for one landscape.
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);
@@ -37,136 +37,48 @@ pub(in crate::cli) struct FileEdits {
     pub verified: Vec<String>,
 }
 
-/// Why the planned edits cannot be written.
-#[derive(Debug)]
-pub(in crate::cli) enum SourceEditError {
+/// One reason why the planned edits cannot be written.
+pub(in crate::cli) struct SourceEditError {
+    pub message: String,
+    pub cause: Cause,
+}
+
+pub(in crate::cli) enum Cause {
     /// The manifest is part of another object.
-    Embedded { manifest: String },
-    /// No edit of the source files produces the change.
-    Untraceable { manifest: String, field: String, location: String, obstacle: TransferObstacle },
-    /// The edit also changes something else.
-    SideEffect {
-        location: String,
-        manifest: String,
-        field: String,
-        landscape: Option<String>,
-        is_selected: bool,
-    },
+    Embedded,
+    /// No edit of the source files produces the change. Has the line that stands in the way.
+    Untraceable(TransferObstacle, String),
+    /// The edit also changes another manifest, in this landscape.
+    SideEffect(Option<String>),
     /// In an edited manifest, the edit also changes a field that no landscape planned to change.
-    UnplannedChange { location: String, manifest: String, field: String },
+    UnplannedChange,
     /// Another landscape needs a different edit of the same source.
-    Conflict { location: String, manifest: String, field: String },
+    Conflict,
     /// The landscapes need different edits, and the user has not asked for all of them.
-    SeparateSources { landscapes: Vec<String> },
+    SeparateSources,
     /// A landscape cannot be rendered, so the edit cannot be verified.
-    Render(Box<CliError>),
-    /// More than one of the others.
-    Several(Vec<Self>),
+    Render,
 }
 
-impl SourceEditError {
-    /// Lists the single errors.
-    pub(super) fn list(&self) -> &[Self] {
-        match self {
-            Self::Several(errors) => errors,
-            _ => std::slice::from_ref(self),
-        }
-    }
+/// It is not empty.
+type Refusal = Vec<SourceEditError>;
 
-    /// Fails with all of `errors`, if there are any.
-    fn combine(errors: Vec<Self>) -> Result<(), Self> {
-        let mut singles = Vec::new();
-        for error in errors {
-            match error {
-                Self::Several(errors) => singles.extend(errors),
-                error => singles.push(error),
-            }
-        }
-        // One line of a template is one obstacle, however many profiles it renders.
-        let mut lines = BTreeSet::new();
-        singles.retain(|error| match error {
-            Self::Untraceable { location, obstacle, .. } if obstacle.is_in_template() => {
-                lines.insert(location.clone())
-            }
-            _ => true,
-        });
-        match singles.len() {
-            0 | 1 => singles.pop().map_or(Ok(()), Err),
-            _ => Err(Self::Several(singles)),
-        }
-    }
+fn refuse(cause: Cause, message: impl Into<String>) -> Refusal {
+    vec![SourceEditError { message: message.into(), cause }]
 }
 
-impl fmt::Display for SourceEditError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Embedded { manifest } => write!(
-                f,
-                "cannot write {manifest}: it is embedded in another object; make the edit by hand"
-            ),
-            Self::Untraceable {
-                manifest,
-                field,
-                location,
-                obstacle: TransferObstacle::MissingFromTemplate,
-            } => {
-                write!(
-                    f,
-                    "the template of {manifest} does not render {field}; add it at {location}"
-                )
-            }
-            Self::Untraceable {
-                manifest,
-                field,
-                location,
-                obstacle: TransferObstacle::WrittenByTemplate,
-            } => write!(
-                f,
-                "the template of {manifest} does not take {field} from a value of that name; \
-                 see {location}"
-            ),
-            Self::Untraceable {
-                manifest,
-                field,
-                location,
-                obstacle: TransferObstacle::ShiftedPatch,
-            } => write!(
-                f,
-                "the edit shifts the list index at {location}, which would change {field} of \
-                 {manifest}"
-            ),
-            Self::Untraceable { manifest, field, location, .. } => write!(
-                f,
-                "cannot change {field} of {manifest} through its source files; edit {location} by hand"
-            ),
-            Self::SideEffect { location, manifest, field, landscape, .. } => {
-                write!(f, "editing {location} would also change {field} of {manifest}")?;
-                landscape.iter().try_for_each(|name| write!(f, " in landscape `{name}`"))
-            }
-            Self::UnplannedChange { location, manifest, field } => {
-                write!(f, "editing {location} would also change {field} of {manifest}")
-            }
-            Self::Conflict { location, manifest, field } => write!(
-                f,
-                "the landscapes share {location}, but {manifest} needs a different edit of {field}"
-            ),
-            Self::SeparateSources { .. } => {
-                f.write_str("the landscapes do not share the edited source; select one:")
-            }
-            Self::Render(error) => write!(f, "cannot verify the edit: {error}"),
-            Self::Several(errors) => {
-                f.write_str(&Vec::from_iter(errors.iter().map(Self::to_string)).join("; "))
-            }
-        }
-    }
-}
-
-impl std::error::Error for SourceEditError {}
-
-impl From<CliError> for SourceEditError {
+impl From<CliError> for Refusal {
     fn from(error: CliError) -> Self {
-        Self::Render(Box::new(error))
+        refuse(Cause::Render, format!("cannot verify the edit: {error}"))
     }
+}
+
+/// Where a field of `spec` goes that the manifest lacks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NewSections {
+    Anywhere,
+    /// If possible, in a file that no other landscape reads.
+    InOwnFiles,
 }
 
 impl FileEdits {
@@ -176,12 +88,12 @@ impl FileEdits {
         plans: &[LandscapeEdits<'_>],
         edit_all: bool,
         io: &Io<'_>,
-    ) -> Result<Self, SourceEditError> {
+    ) -> Result<Self, Refusal> {
         let changed = plans.iter().filter(|(_, edits)| !edits.descriptions.is_empty());
         let leaders: Vec<_> = changed.take(if edit_all { plans.len() } else { 1 }).collect();
         let plain = Self::for_plain_manifests(&leaders);
         if !plans.iter().all(|plan| plain.agrees_with(plan)) {
-            return Err(separate_sources(plans));
+            return Err(refuse(Cause::SeparateSources, SEPARATE_SOURCES));
         }
         let mut rendered = plans
             .iter()
@@ -191,8 +103,7 @@ impl FileEdits {
         };
         let source = loaded.sources.get(file);
         if source.embedding.is_some() && !loaded.reader.renders() {
-            let manifest = source.name().to_owned();
-            return Err(SourceEditError::Embedded { manifest });
+            return Err(refuse_embedded(source));
         }
         let preview = LandscapePreview::new(&loaded.reader, source, &io.cwd)?;
         let renderer = EditVerifier { preview: &preview, sources: &loaded.sources, io };
@@ -225,15 +136,17 @@ impl FileEdits {
         renderer: &EditVerifier<'_, '_>,
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
-    ) -> Result<Self, SourceEditError> {
+    ) -> Result<Self, Refusal> {
         let names = renderer.preview.names(renderer.io)?;
-        match self.transfer_and_verify(renderer, plans, leaders, &names, &[]) {
+        match self.transfer_and_verify(renderer, plans, leaders, &names, NewSections::Anywhere) {
             // A new section that does not suit all landscapes may fit into their own files.
-            Err(
-                error @ (SourceEditError::SideEffect { .. } | SourceEditError::Conflict { .. }),
-            ) if names.len() > 1 && leaders.iter().copied().any(adds_sections) => {
-                let unedited = renderer.render_unedited(&names)?;
-                self.transfer_and_verify(renderer, plans, leaders, &names, &unedited).or(Err(error))
+            Err(error)
+                if matches!(error[0].cause, Cause::SideEffect(_) | Cause::Conflict)
+                    && names.len() > 1
+                    && leaders.iter().copied().any(adds_sections) =>
+            {
+                self.transfer_and_verify(renderer, plans, leaders, &names, NewSections::InOwnFiles)
+                    .or(Err(error))
             }
             result => result,
         }
@@ -246,16 +159,28 @@ impl FileEdits {
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
         names: &[Option<String>],
-        unedited: &[UneditedLandscape<'_>],
-    ) -> Result<Self, SourceEditError> {
+        sections: NewSections,
+    ) -> Result<Self, Refusal> {
         let mut edits = self.clone();
-        let mut errors = Vec::new();
+        let mut errors = Refusal::new();
         for plan in leaders {
             for file in plan.1.files(true) {
-                errors.extend(edits.transfer(renderer, plan, file, unedited).err());
+                errors.extend(
+                    edits.transfer(renderer, plan, file, sections).err().into_iter().flatten(),
+                );
             }
         }
-        SourceEditError::combine(errors)?;
+        // One line of a template is one obstacle, however many profiles it renders.
+        let mut lines = BTreeSet::new();
+        errors.retain(|error| match &error.cause {
+            Cause::Untraceable(obstacle, line) => {
+                !obstacle.is_in_template() || lines.insert(line.clone())
+            }
+            _ => true,
+        });
+        if !errors.is_empty() {
+            return Err(errors);
+        }
         for (index, name) in names.iter().enumerate() {
             let _step = Step::start_nth("rendering the edit", index, names.len());
             edits.verify(renderer, name.as_deref(), plans, &self.texts)?;
@@ -277,8 +202,8 @@ impl FileEdits {
         renderer: &EditVerifier<'_, '_>,
         (loaded, edits): &LandscapeEdits<'_>,
         file: FileId,
-        unedited: &[UneditedLandscape<'_>],
-    ) -> Result<(), SourceEditError> {
+        sections: NewSections,
+    ) -> Result<(), Refusal> {
         let sources = renderer.sources;
         let intended = edits.sources.get(file);
         let inputs = input_files(intended, sources);
@@ -286,7 +211,7 @@ impl FileEdits {
         if matches!(intended.embedding, Some(Embedding::Text))
             && !inputs.iter().any(|file| is_template(sources.get(*file)))
         {
-            return Err(SourceEditError::Embedded { manifest: intended.name().to_owned() });
+            return Err(refuse_embedded(intended));
         }
         let before = self.texts.clone();
         let transfer = Transfer {
@@ -298,14 +223,14 @@ impl FileEdits {
             models: &[],
         };
         let name = loaded.landscape();
-        if let Err(error) = self.edit_inputs(renderer, name, intended, transfer, unedited) {
+        if let Err(error) = self.edit_inputs(renderer, name, intended, transfer, sections) {
             if edits.models.is_empty() {
                 return Err(error);
             }
             // A promoted entry may have another shape than its neighbors.
             self.texts.clone_from(&before);
             let copying = Transfer { models: &edits.models, ..transfer };
-            self.edit_inputs(renderer, name, intended, copying, unedited).or(Err(error))?;
+            self.edit_inputs(renderer, name, intended, copying, sections).or(Err(error))?;
         }
         let changed = self.list_changed_files(&before, &inputs);
         if !changed.is_empty() {
@@ -317,23 +242,22 @@ impl FileEdits {
         Ok(())
     }
 
-    /// Edits `inputs` until a manifest of the landscape `name` is rendered as `intended`. A new section
-    /// avoids the files that another of the `unedited` landscapes reads.
+    /// Edits `inputs` until a manifest of the landscape `name` is rendered as `intended`.
     fn edit_inputs(
         &mut self,
         renderer: &EditVerifier<'_, '_>,
         name: Option<&str>,
         intended: &Source,
         transfer: Transfer<'_>,
-        unedited: &[UneditedLandscape<'_>],
-    ) -> Result<(), SourceEditError> {
-        let Transfer { sources, inputs, .. } = transfer;
+        sections: NewSections,
+    ) -> Result<(), Refusal> {
         let mut try_render = |texts: &FileTexts| {
             renderer.render_manifest(name, intended, texts).ok().filter(|text| !text.is_empty())
         };
-        let unshared = renderer.list_unshared_inputs(name, inputs, unedited);
         let mut current = renderer.render_manifest(name, intended, &self.texts)?;
-        if unshared != inputs
+        if sections == NewSections::InOwnFiles
+            && let unshared = renderer.list_unshared_inputs(name, transfer.inputs)
+            && unshared != transfer.inputs
             && let Some(sections) = add_new_sections(&current, intended.text())
         {
             let partial = Transfer { inputs: &unshared, intended: &sections, ..transfer };
@@ -341,15 +265,9 @@ impl FileEdits {
             drop(partial.run(&mut self.texts, current, &mut try_render));
             current = renderer.render_manifest(name, intended, &self.texts)?;
         }
+        let explain = |change| explain_obstacle(change, intended.name(), transfer);
         let result = transfer.run(&mut self.texts, current, &mut try_render);
-        let errors =
-            result.err().into_iter().flatten().map(|change| SourceEditError::Untraceable {
-                location: describe_origin(change.origin, inputs, sources),
-                manifest: intended.name().to_owned(),
-                field: change.path,
-                obstacle: change.obstacle,
-            });
-        SourceEditError::combine(errors.collect())
+        result.map_err(|changes| changes.into_iter().map(explain).collect())
     }
 
     /// Returns the files that hold the latest edit, which started from the texts `before`.
@@ -379,7 +297,7 @@ impl FileEdits {
         name: Option<&str>,
         plans: &[LandscapeEdits<'_>],
         plain: &FileTexts,
-    ) -> Result<(), SourceEditError> {
+    ) -> Result<(), Refusal> {
         let sources = renderer.sources;
         let plan = plans.iter().find(|(loaded, _)| loaded.landscape() == name);
         let intended = list_intended_texts(plan, plain, sources);
@@ -390,26 +308,15 @@ impl FileEdits {
         }
         let mut after = renderer.render(name, &self.texts)?;
         after.restore_keys(&before);
-        let users = LazyCell::new(|| renderer.preview.find_rendered_users(renderer.io));
-        let changes_only_inputs = |old: &str, new: &str| {
-            users.as_ref().is_ok_and(|users| {
-                users.differs_only_in_inputs(old, new)
-                    && users.find_changed_destination(&before, &after).is_none()
-            })
-        };
-        let expect = |key: &str, old: &str, new: &str| {
+        let expect = |key: &str| {
+            let [old, new] = [&before, &after].map(|landscape| landscape.text(key));
             let is_wrapped =
                 |edited: &&str| edited.strip_prefix(key).is_some_and(|rest| rest.starts_with('#'));
             match intended.get(key) {
                 Some(text) => Expectation::Exactly(text),
                 None if intended.keys().any(is_wrapped) => Expectation::Exempt,
                 // A chart can make an object for each entry, or name one after a checksum.
-                None if (old.is_empty() || new.is_empty())
-                    && first_difference(new, old).is_none() =>
-                {
-                    Expectation::Exempt
-                }
-                None if old != new && changes_only_inputs(old, new) => Expectation::Exempt,
+                None if old.is_empty() || new.is_empty() => Expectation::Exempt,
                 None => Expectation::Unchanged,
             }
         };
@@ -417,16 +324,10 @@ impl FileEdits {
             EditedLandscape { name, before: &before, after: &after, texts: &self.texts };
         let with_checksums = renderer.verify(landscape, &expect).map_err(|difference| {
             let expected = intended.get(difference.key.as_str()).copied();
-            explain_difference(
-                difference,
-                expected,
-                landscape,
-                self.describe_locations(sources),
-                plans,
-            )
+            let location = self.describe_locations(sources);
+            explain_difference(difference, expected, landscape, &location, plans)
         })?;
-        for key in with_checksums {
-            let manifest = name_manifest(&key, &before, &after);
+        for manifest in with_checksums {
             let warning = format!("the edit also changes a checksum in {manifest}");
             if !self.warnings.contains(&warning) {
                 self.warnings.push(warning);
@@ -448,44 +349,60 @@ impl FileEdits {
     }
 }
 
-fn name_manifest<'l>(
-    key: &str,
-    before: &'l RenderedLandscape,
-    after: &'l RenderedLandscape,
-) -> &'l str {
-    after.manifests.get(key).or(before.manifests.get(key)).map_or("", Source::name)
+fn refuse_embedded(manifest: &Source) -> Refusal {
+    let reason = "it is embedded in another object; make the edit by hand";
+    refuse(Cause::Embedded, format!("cannot write {}: {reason}", manifest.name()))
+}
+
+fn explain_obstacle(
+    change: UnresolvedChange,
+    manifest: &str,
+    transfer: Transfer<'_>,
+) -> SourceEditError {
+    let UnresolvedChange { path: field, origin, obstacle } = change;
+    let location = match (origin, transfer.inputs.first()) {
+        (Some((file, line)), _) => format!("{}:{line}", transfer.sources.get(file).name()),
+        (None, Some(file)) => transfer.sources.get(*file).name().to_owned(),
+        (None, None) => "its source".to_owned(),
+    };
+    let message = match obstacle {
+        TransferObstacle::MissingFromTemplate => {
+            format!("the template of {manifest} does not render {field}; add it at {location}")
+        }
+        TransferObstacle::WrittenByTemplate => format!(
+            "the template of {manifest} does not take {field} from a value of that name; see {location}"
+        ),
+        TransferObstacle::ShiftedPatch => format!(
+            "the edit shifts the list index at {location}, which would change {field} of {manifest}"
+        ),
+        TransferObstacle::Unknown => format!(
+            "cannot change {field} of {manifest} through its source files; edit {location} by hand"
+        ),
+    };
+    SourceEditError { message, cause: Cause::Untraceable(obstacle, location) }
 }
 
 /// `expected` is `None` if no edit of the manifest is planned. `location` names the edited lines.
 fn explain_difference(
-    ManifestDifference { key, field, new }: ManifestDifference,
+    ManifestDifference { key, manifest, field, new }: ManifestDifference,
     expected: Option<&str>,
-    EditedLandscape { name, before, after, .. }: EditedLandscape<'_>,
-    location: String,
+    EditedLandscape { name, before, .. }: EditedLandscape<'_>,
+    location: &str,
     plans: &[LandscapeEdits<'_>],
-) -> SourceEditError {
-    let manifest = name_manifest(&key, before, after).to_owned();
+) -> Refusal {
+    let describe = |field| format!("editing {location} would also change {field} of {manifest}");
     let Some(expected) = expected else {
-        return SourceEditError::SideEffect {
-            location,
-            manifest,
-            field,
-            landscape: name.map(str::to_owned),
-            is_selected: plans.iter().any(|(loaded, _)| loaded.landscape() == name),
-        };
+        let landscape = name.map(|name| format!(" in landscape `{name}`")).unwrap_or_default();
+        return refuse(Cause::SideEffect(name.map(str::to_owned)), describe(field) + &landscape);
     };
     if before.text(&key) == new {
-        return separate_sources(plans);
+        return refuse(Cause::SeparateSources, SEPARATE_SOURCES);
     }
-    match find_unplanned_field(&new, expected, plans) {
-        Some(field) => SourceEditError::UnplannedChange { location, manifest, field },
-        None => SourceEditError::Conflict { location, manifest, field },
+    if let Some(field) = find_unplanned_field(&new, expected, plans) {
+        return refuse(Cause::UnplannedChange, describe(field));
     }
-}
-
-struct UneditedLandscape<'a> {
-    name: Option<&'a str>,
-    rendered: RenderedLandscape,
+    let need = format!("{manifest} needs a different edit of {field}");
+    refuse(Cause::Conflict, format!("the landscapes share {location}, but {need}"))
 }
 
 impl EditVerifier<'_, '_> {
@@ -501,32 +418,14 @@ impl EditVerifier<'_, '_> {
         Ok(self.normalize(name, texts, landscape.text(key), intended.text()))
     }
 
-    fn render_unedited<'n>(
-        &self,
-        names: &'n [Option<String>],
-    ) -> Result<Vec<UneditedLandscape<'n>>, CliError> {
-        let mut unedited = Vec::new();
-        for name in names.iter().map(Option::as_deref) {
-            let rendered = self.render(name, &FileTexts::new())?;
-            unedited.push(UneditedLandscape { name, rendered });
-        }
-        Ok(unedited)
-    }
-
-    /// Returns the `inputs` of the landscape `name` that no other of the `unedited` ones reads.
-    fn list_unshared_inputs(
-        &self,
-        name: Option<&str>,
-        inputs: &[FileId],
-        unedited: &[UneditedLandscape<'_>],
-    ) -> Vec<FileId> {
+    /// Returns the `inputs` of the landscape `name` that no other one reads.
+    fn list_unshared_inputs(&self, name: Option<&str>, inputs: &[FileId]) -> Vec<FileId> {
         let mut unshared = inputs.to_vec();
-        unshared.retain(|input| {
-            !unedited.iter().any(|other| {
-                other.name != name
-                    && self.preview.is_input(&other.rendered, self.sources.get(*input))
-            })
-        });
+        for (other, landscape) in &self.preview.users(self.io).landscapes {
+            let is_shared =
+                |file: &FileId| self.preview.is_input(landscape, self.sources.get(*file));
+            unshared.retain(|file| other.as_deref() == name || !is_shared(file));
+        }
         unshared
     }
 }
@@ -544,15 +443,6 @@ fn list_intended_texts<'a>(
         intended.extend(edited.map(|source| (source.path(), source.text())));
     }
     intended
-}
-
-/// Names the line that a change most likely comes from, or else the first of the `inputs`.
-fn describe_origin(origin: Option<(FileId, u32)>, inputs: &[FileId], sources: &Sources) -> String {
-    match (origin, inputs.first()) {
-        (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
-        (None, Some(file)) => sources.get(*file).name().to_owned(),
-        (None, None) => "its source".to_owned(),
-    }
 }
 
 fn adds_sections((loaded, edits): &LandscapeEdits<'_>) -> bool {
@@ -602,9 +492,4 @@ fn find_unplanned_field(
         let overlaps = |path: &String| field.starts_with(path) || path.starts_with(field);
         !planned.iter().any(overlaps)
     })
-}
-
-fn separate_sources(plans: &[LandscapeEdits<'_>]) -> SourceEditError {
-    let names = plans.iter().filter_map(|(loaded, _)| loaded.landscape());
-    SourceEditError::SeparateSources { landscapes: names.map(str::to_owned).collect() }
 }

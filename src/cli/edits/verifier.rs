@@ -2,17 +2,15 @@
 //!
 //! Checksums, random fields and the objects that wrap manifests change with every edit, and do not count.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use super::checksums::Checksums;
 use crate::analysis::embedded::wrappers::list_wrappers;
-use crate::analysis::probes::outcome::parse_objects;
-use crate::analysis::probes::volatility::VolatileFields;
 use crate::base::model::object::GROUP;
 use crate::base::source::Sources;
 use crate::edit::{FileTexts, changed_paths, first_difference, renamed_paths};
 use crate::host::{CliResult, Io};
-use crate::input::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::input::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
 
 /// What an edit may do to a manifest.
 #[derive(Clone, Copy)]
@@ -28,6 +26,8 @@ pub(in crate::cli) enum Expectation<'a> {
 /// A manifest that is not rendered as it should be.
 pub(in crate::cli) struct ManifestDifference {
     pub key: String,
+    /// Its name for a message.
+    pub manifest: String,
     /// The first field that differs.
     pub field: String,
     /// The text after the edit, without the differences that do not count.
@@ -76,32 +76,28 @@ impl EditVerifier<'_, '_> {
         if rendered == intended {
             return rendered.to_owned();
         }
-        let mut volatile = VolatileFields::default();
-        for [first, second] in self.preview.list_random(name, self.io).values() {
-            volatile.learn(&parse_objects(first), &parse_objects(second));
-        }
-        volatile.restore(intended, rendered)
+        self.preview.find_random_output(name, self.io).fields.restore(intended, rendered)
     }
 
-    /// Returns the keys of the manifests in which a checksum changes. `expect` gets a key, and the
-    /// texts before and after the edit.
+    /// Returns the names of the manifests in which a checksum changes. `expect` gets a key.
     pub(in crate::cli) fn verify<'e>(
         self,
         landscape: EditedLandscape<'_>,
-        expect: &dyn Fn(&str, &str, &str) -> Expectation<'e>,
+        expect: &dyn Fn(&str) -> Expectation<'e>,
     ) -> Result<Vec<String>, ManifestDifference> {
         let EditedLandscape { name, before, after, texts } = landscape;
         let checksums = Checksums::new(self.sources, texts);
-        let keys: BTreeSet<&String> =
-            before.manifests.keys().chain(after.manifests.keys()).collect();
+        let manifests: BTreeMap<_, _> = before.manifests.iter().chain(&after.manifests).collect();
         let mut with_checksums = Vec::new();
-        for key in keys {
+        for (key, source) in manifests {
             let old = before.text(key);
             let rendered = after.text(key);
-            let expectation = expect(key, old, rendered);
+            let expectation = expect(key);
             let intended = match expectation {
+                Expectation::Exactly(text) => text,
                 Expectation::Exempt => continue,
-                Expectation::Exactly(text) | Expectation::Towards(text) => text,
+                _ if old == rendered || self.changes_only_inputs(landscape, key) => continue,
+                Expectation::Towards(text) => text,
                 Expectation::Unchanged => old,
             };
             let find_field = |new: &str| match expectation {
@@ -113,7 +109,7 @@ impl EditVerifier<'_, '_> {
             };
             let new = checksums.restore(rendered, intended);
             if new != rendered {
-                with_checksums.push(key.clone());
+                with_checksums.push(name_manifest(source));
             }
             if find_field(&new).is_none() {
                 continue;
@@ -123,18 +119,32 @@ impl EditVerifier<'_, '_> {
             if matches!(expectation, Expectation::Unchanged) {
                 let is_foreign = !old.contains(GROUP);
                 if differs_only_in_manifests(old, &new)
-                    || is_foreign && self.preview.list_random(name, self.io).contains_key(key)
+                    || is_foreign
+                        && self.preview.find_random_output(name, self.io).manifests.contains(key)
                 {
                     continue;
                 }
                 if is_foreign && checksums.explain_difference(old, &new) {
-                    with_checksums.push(key.clone());
+                    with_checksums.push(name_manifest(source));
                     continue;
                 }
             }
-            return Err(ManifestDifference { key: key.clone(), field, new });
+            return Err(ManifestDifference {
+                key: key.clone(),
+                manifest: name_manifest(source),
+                field,
+                new,
+            });
         }
         Ok(with_checksums)
+    }
+
+    /// Whether a manifest changes only in what a deployer renders the others of the landscape with.
+    fn changes_only_inputs(self, landscape: EditedLandscape<'_>, key: &str) -> bool {
+        let EditedLandscape { before, after, .. } = landscape;
+        let users = self.preview.users(self.io);
+        users.differs_only_in_inputs(before.text(key), after.text(key))
+            && users.find_changed_destination(before, after).is_none()
     }
 }
 

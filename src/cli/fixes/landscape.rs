@@ -3,14 +3,15 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::plain;
-use super::rendered::{FixedManifest, TransferredFixes, transfer_fixes};
+use super::rendered::{FixTarget, TransferredFixes, transfer_fixes};
 use super::unfixed::{SideEffect, UnfixedField, print_unfixed};
-use super::users::{FixUsers, Intentions, RenderedUsers};
+use super::users::{FixUsers, Intentions};
 use crate::analysis::source_map::{SourceFix, SourceMap};
 use crate::base::finding::Finding;
 use crate::base::source::FileId;
-use crate::edit::{FileTexts, find_dropped_comments, first_difference};
+use crate::edit::{FileTexts, find_dropped_comments, first_difference, input_files};
 use crate::host::{CliError, Io};
+use crate::input::landscapes::LandscapePreview;
 use crate::input::runner::LoadedInputs;
 use crate::linter::lint::{LintOutcome, SearchBudget};
 use crate::ops::lint::fix::{FixJob, FixResult, is_drift, list_aliased_drifts, try_fixes};
@@ -99,7 +100,7 @@ impl<'a> LandscapeFixes<'a> {
         self.result.fixed.keys().copied().filter(|file| self.needs_transfer(*file))
     }
 
-    fn describe_manifest(&self, file: FileId) -> FixedManifest<'_> {
+    fn describe_manifest(&self, file: FileId) -> FixTarget<'_> {
         let fixed = &self.result.fixed[&file];
         let is_fixed = |finding: &Finding| {
             finding.place.file == file
@@ -109,8 +110,10 @@ impl<'a> LandscapeFixes<'a> {
         };
         let fixes = self.source_fixes.iter().filter(|(finding, _)| is_fixed(finding));
         let is_traced = self.loaded.sources.list_renderings(file).next().is_some();
-        FixedManifest {
+        FixTarget {
             file,
+            key: String::new(),
+            inputs: input_files(self.loaded.sources.get(file), &self.loaded.sources),
             intended: self.result.sources.get(file).text(),
             has_versions: fixed.iter().any(is_drift),
             source_fixes: is_traced.then(|| fixes.map(|(_, fix)| fix).collect()),
@@ -122,7 +125,7 @@ impl<'a> LandscapeFixes<'a> {
         &mut self,
         texts: &mut FileTexts,
         intentions: &Intentions<'_>,
-        users: Result<&RenderedUsers<'_>, &CliError>,
+        preview: Result<&LandscapePreview<'_>, &CliError>,
         io: &mut Io<'_>,
     ) {
         let rendered: BTreeSet<FileId> = self.list_transferred().collect();
@@ -130,9 +133,9 @@ impl<'a> LandscapeFixes<'a> {
             return;
         }
         let manifests: Vec<_> = rendered.iter().map(|file| self.describe_manifest(*file)).collect();
-        let transferred = users.map_err(CliError::to_string).and_then(|users| {
-            let users = FixUsers::new(self.loaded, intentions, users, io);
-            transfer_fixes(&users, &manifests, texts.clone()).map_err(|error| error.to_string())
+        let transferred = preview.map_err(CliError::to_string).and_then(|preview| {
+            let users = FixUsers::new(self.loaded, intentions, preview, io);
+            transfer_fixes(&users, manifests, texts.clone()).map_err(|error| error.to_string())
         });
         match transferred {
             Ok(mut transferred) => {

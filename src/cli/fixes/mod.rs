@@ -17,11 +17,10 @@ use crate::edit::{FileTexts, input_files};
 use crate::host::disk::describe_io_error;
 use crate::host::{CliResult, Io};
 use crate::input::landscapes::LandscapePreview;
-use crate::input::runner::LoadedInputs;
 use crate::linter::lint::{FixCounts, LintOutcome, SearchBudget};
 use crate::ops::lint::fix::FixResult;
 pub(super) use landscape::LandscapeFixes;
-use users::{Intentions, RenderedUsers};
+use users::{Intentions, open_preview};
 
 /// The fixes that can be written.
 pub(super) struct VerifiedFixes<'a> {
@@ -134,18 +133,13 @@ impl<'a> VerifiedFixes<'a> {
 fn find_rendered_users<'a>(
     landscapes: &[LandscapeFixes<'a>],
     io: &Io<'_>,
-) -> Option<CliResult<RenderedUsers<'a>>> {
+) -> Option<CliResult<LandscapePreview<'a>>> {
     let loaded: Vec<_> = landscapes.iter().map(|fixes| fixes.loaded).collect();
-    let LoadedInputs { reader, sources, .. } = loaded[0];
+    let sources = &loaded[0].sources;
     let manifests: Vec<FileId> =
         landscapes.iter().flat_map(LandscapeFixes::list_transferred).collect();
-    let preview = LandscapePreview::new(reader, sources.get(*manifests.first()?), &io.cwd);
-    let inputs: BTreeSet<FileId> =
-        manifests.iter().flat_map(|file| input_files(sources.get(*file), sources)).collect();
-    Some(
-        preview
-            .and_then(|preview| RenderedUsers::find(preview, &loaded, &Vec::from_iter(inputs), io)),
-    )
+    let inputs = manifests.iter().flat_map(|file| input_files(sources.get(*file), sources));
+    Some(open_preview(&loaded, *manifests.first()?, inputs, io))
 }
 
 /// Gives every landscape the edited `texts` and what they render as, and lints it again.

@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::unfixed::SideEffect;
-use super::users::{AllowedChanges, FixUsers, Intentions, RenderedUsers};
+use super::users::{AllowedChanges, FixUsers, Intentions, open_preview};
 use crate::base::source::{FileId, Sources};
 use crate::edit::first_difference;
 use crate::host::{CliResult, Io};
-use crate::input::landscapes::LandscapePreview;
 use crate::input::runner::LoadedInputs;
 
 /// Returns those `files` whose contents in `fixed` would, or might, change another object.
@@ -21,12 +20,11 @@ pub(super) fn find_side_effects(
     let mut effects = BTreeMap::new();
     // The files may be in several repositories.
     while let Some(&first) = files.first() {
-        let preview = LandscapePreview::new(&loaded.reader, fixed.get(first), &io.cwd)?;
+        let preview = open_preview(&[loaded], first, files.clone(), io)?;
         let mut batch: Vec<FileId> = files
             .extract_if(.., |file| *file == first || preview.contains(fixed.get(*file)))
             .collect();
-        let rendered = RenderedUsers::find(preview, &[loaded], &batch, io)?;
-        let users = FixUsers::new(loaded, intentions, &rendered, io);
+        let users = FixUsers::new(loaded, intentions, &preview, io);
         for &file in &batch {
             let effect = find_other_landscape(&users, fixed, file)
                 .or_else(|| users.find_unrendered_user(file));

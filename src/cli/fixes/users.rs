@@ -7,10 +7,10 @@ use std::collections::{HashMap, HashSet};
 
 use super::unfixed::SideEffect;
 use crate::base::source::{FileId, Sources};
-use crate::cli::edits::verifier::{EditVerifier, EditedLandscape, Expectation};
+use crate::cli::edits::verifier::{EditVerifier, EditedLandscape, Expectation, ManifestDifference};
 use crate::edit::FileTexts;
 use crate::host::{CliResult, Io};
-use crate::input::landscapes::{FileUsers, LandscapePreview, UnrenderedUser, name_manifest};
+use crate::input::landscapes::{FileUsers, LandscapePreview, UnrenderedUser};
 use crate::input::runner::LoadedInputs;
 
 /// What may change in the landscape that is being fixed, by the keys of its manifests.
@@ -26,30 +26,24 @@ pub(super) struct AllowedChanges<'a> {
 /// value may change only as all landscapes intend.
 pub(super) type Intentions<'a> = HashMap<Option<&'a str>, HashMap<String, &'a str>>;
 
-/// The landscapes that read some files, as they are before any fix.
-pub(super) struct RenderedUsers<'a> {
-    preview: LandscapePreview<'a>,
-    users: FileUsers,
+/// Opens the repository of `manifest`, and renders the users of `files`, which must include all that
+/// are edited later. `landscapes` is not empty.
+pub(super) fn open_preview<'a>(
+    landscapes: &[&'a LoadedInputs<'a>],
+    manifest: FileId,
+    files: impl IntoIterator<Item = FileId>,
+    io: &Io<'_>,
+) -> CliResult<LandscapePreview<'a>> {
+    let LoadedInputs { reader, sources, .. } = landscapes[0];
+    let mut preview = LandscapePreview::new(reader, sources.get(manifest), &io.cwd)?;
+    let files: Vec<_> = files.into_iter().map(|file| sources.get(file)).collect();
+    let inputs = landscapes.iter().flat_map(|loaded| loaded.all());
+    let inputs: Vec<_> = inputs.map(|input| sources.get(input.file)).collect();
+    preview.find_users(&files, &inputs, io)?;
+    Ok(preview)
 }
 
-impl<'a> RenderedUsers<'a> {
-    /// `files` must include all that are edited later. `landscapes` is not empty.
-    pub(super) fn find(
-        mut preview: LandscapePreview<'a>,
-        landscapes: &[&LoadedInputs<'_>],
-        files: &[FileId],
-        io: &Io<'_>,
-    ) -> CliResult<Self> {
-        let sources = &landscapes[0].sources;
-        let files: Vec<_> = files.iter().map(|file| sources.get(*file)).collect();
-        let inputs = landscapes.iter().flat_map(|loaded| loaded.all());
-        let inputs: Vec<_> = inputs.map(|input| sources.get(input.file)).collect();
-        let users = preview.find_users(&files, &inputs, io)?;
-        Ok(Self { preview, users })
-    }
-}
-
-/// Those users, as the fixes of one landscape see them.
+/// The users of the edited files, as the fixes of one landscape see them.
 pub(super) struct FixUsers<'a, 'io> {
     intentions: &'a Intentions<'a>,
     pub sources: &'a Sources,
@@ -63,12 +57,18 @@ impl<'a, 'io> FixUsers<'a, 'io> {
     pub(super) fn new(
         loaded: &'a LoadedInputs<'a>,
         intentions: &'a Intentions<'a>,
-        RenderedUsers { preview, users }: &'a RenderedUsers<'a>,
+        preview: &'a LandscapePreview<'a>,
         io: &'a Io<'io>,
     ) -> Self {
         let sources = &loaded.sources;
         let verifier = EditVerifier { preview, sources, io };
-        Self { intentions, sources, verifier, users, selected: loaded.landscape() }
+        Self {
+            intentions,
+            sources,
+            verifier,
+            users: preview.users(io),
+            selected: loaded.landscape(),
+        }
     }
 
     /// Returns what the fixes of another landscape make of its manifests, if that is being fixed too.
@@ -93,8 +93,7 @@ impl<'a, 'io> FixUsers<'a, 'io> {
     }
 
     pub(super) fn find_unrendered_user(&self, file: FileId) -> Option<SideEffect> {
-        let user =
-            self.verifier.preview.find_unrendered_user(self.users, self.sources.get(file))?;
+        let user = self.verifier.preview.find_unrendered_user(self.sources.get(file))?;
         Some(SideEffect::Unknown(user.clone()))
     }
 
@@ -129,26 +128,20 @@ impl<'a, 'io> FixUsers<'a, 'io> {
         allowed: &AllowedChanges<'_>,
     ) -> Result<(), SideEffect> {
         let EditedLandscape { name, before, after, .. } = landscape;
-        let expect = |key: &str, old: &str, new: &str| {
-            if old == new
-                || allowed.exempt.contains(key)
-                || self.users.differs_only_in_inputs(old, new)
-            {
-                return Expectation::Exempt;
-            }
-            let intended = allowed.intended.and_then(|texts| texts.get(key));
-            intended.map_or(Expectation::Unchanged, |text| Expectation::Towards(text))
-        };
-        if let Err(difference) = self.verifier.verify(landscape, &expect) {
-            let source =
-                before.manifests.get(&difference.key).or(after.manifests.get(&difference.key));
-            return Err(SideEffect::Field {
-                manifest: source.map(name_manifest).unwrap_or_default(),
-                field: difference.field,
-                landscape: if name == self.selected { None } else { name.map(str::to_owned) },
-            });
+        if let Some(destination) = self.users.find_changed_destination(before, after) {
+            return Err(SideEffect::Destination(destination.to_owned()));
         }
-        let destination = self.users.find_changed_destination(before, after);
-        destination.map_or(Ok(()), |name| Err(SideEffect::Destination(name.to_owned())))
+        let expect = |key: &str| match allowed.intended.and_then(|texts| texts.get(key)) {
+            _ if allowed.exempt.contains(key) => Expectation::Exempt,
+            Some(text) => Expectation::Towards(text),
+            None => Expectation::Unchanged,
+        };
+        let Err(ManifestDifference { manifest, field, .. }) =
+            self.verifier.verify(landscape, &expect)
+        else {
+            return Ok(());
+        };
+        let landscape = name.filter(|_| name != self.selected).map(str::to_owned);
+        Err(SideEffect::Field { manifest, field, landscape })
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::pairing::{PairedMember, Pairing, number_repeats, pair_by_key};
-use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
 
 /// The fields that identify a list item, in order of precedence.
@@ -57,7 +57,17 @@ pub(super) struct Change<'t> {
     pub section: String,
 }
 
-impl Change<'_> {
+impl<'t> Change<'t> {
+    /// The key of the changed entry, unless the change is about a list item.
+    pub(super) fn field(&self) -> Option<&'t str> {
+        match self.operation {
+            Operation::Set { key, .. }
+            | Operation::Remove(key)
+            | Operation::Rename { from: key, .. } => Some(key),
+            Operation::Insert { .. } | Operation::Delete(_) | Operation::Replace => None,
+        }
+    }
+
     /// Whether it removes the only entry of a map, which has to get its new entries first.
     pub(super) fn empties_map(&self) -> bool {
         matches!(self.operation, Operation::Remove(_))
@@ -104,32 +114,59 @@ pub(super) fn index_members<'t>(
         .collect()
 }
 
-pub(super) fn find_changes<'t>(
-    current: &'t [YamlDocument<'t>],
-    (text, intended): (&'t str, &'t [YamlDocument<'t>]),
-) -> Vec<Change<'t>> {
-    let mut changes = Vec::new();
-    for (index, (old, new)) in current.iter().zip(intended).enumerate() {
-        let mut comparison = Comparison {
-            current: &old.tree,
-            intended: SourceLayout::for_document(text, new),
-            ancestors: Vec::new(),
-            prefix: match current.len() {
-                1 => String::new(),
-                _ => format!("document {}: ", index + 1),
-            },
-            changes: &mut changes,
-        };
-        let is_comparable = current.len() == intended.len()
-            && match (old.tree.root(), new.tree.root()) {
-                (Some(old), Some(new)) => comparison.compare(Step::Root, old, new),
-                (old, new) => old == new,
-            };
-        if !is_comparable {
-            comparison.push(Step::Key("the document"), Operation::Replace);
+/// A manifest as it is rendered, and as it should be.
+pub(super) struct ManifestPair<'t> {
+    current: Vec<YamlDocument<'t>>,
+    intended: Vec<YamlDocument<'t>>,
+    intended_text: &'t str,
+}
+
+impl<'t> ManifestPair<'t> {
+    pub(super) fn parse(current: &'t str, intended: &'t str) -> Self {
+        Self {
+            current: yaml::read(current),
+            intended: yaml::read(intended),
+            intended_text: intended,
         }
     }
-    changes
+
+    pub(super) fn list_changes(&self) -> Vec<Change<'_>> {
+        let mut changes = Vec::new();
+        for (index, (old, new)) in self.current.iter().zip(&self.intended).enumerate() {
+            let mut comparison = Comparison {
+                current: &old.tree,
+                intended: SourceLayout::for_document(self.intended_text, new),
+                ancestors: Vec::new(),
+                prefix: match self.current.len() {
+                    1 => String::new(),
+                    _ => format!("document {}: ", index + 1),
+                },
+                changes: &mut changes,
+            };
+            let is_comparable = self.current.len() == self.intended.len()
+                && match (old.tree.root(), new.tree.root()) {
+                    (Some(old), Some(new)) => comparison.compare(Step::Root, old, new),
+                    (old, new) => old == new,
+                };
+            if !is_comparable {
+                comparison.push(Step::Key("the document"), Operation::Replace);
+            }
+        }
+        changes
+    }
+}
+
+/// Returns the paths of the selected changes between two manifests.
+pub(super) fn list_paths(
+    current: &str,
+    intended: &str,
+    select: fn(&Change<'_>) -> bool,
+) -> Vec<String> {
+    if current == intended {
+        return Vec::new();
+    }
+    let manifests = ManifestPair::parse(current, intended);
+    manifests.list_changes().into_iter().filter(select).map(|change| change.path).collect()
 }
 
 struct Comparison<'t, 'c> {

@@ -1,7 +1,9 @@
 //! Parses the source files of an edit, including the YAML in their strings.
 
+use super::SourceEdit;
+use crate::base::finding::Edit;
 use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree, TreeStep, YamlDocument};
+use crate::base::yaml::{self, Location, NodeId, NodeKind, Style, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
 
 /// A document of a source file, or of a block scalar in it, such as an inline Kustomize patch.
@@ -46,6 +48,18 @@ impl<'t> SourceDocument<'t> {
         Span { start: span.start + self.offset, end: span.end + self.offset }
     }
 
+    pub(super) fn to_source_edit(&self, edit: Edit) -> SourceEdit {
+        (self.file, Edit { span: self.to_file_span(edit.span), ..edit })
+    }
+
+    /// Returns the key or value at `place`, if it is in this document.
+    pub(super) fn locate(&self, place: Place) -> Option<Location> {
+        let offset =
+            place.span.start.checked_sub(self.offset).filter(|_| place.file == self.file)?;
+        let location = self.tree().locate(offset)?;
+        (self.to_file_span(self.tree().span(location.node)) == place.span).then_some(location)
+    }
+
     /// Whether the lines of a node have a template expression.
     pub(crate) fn has_expression(&self, node: NodeId) -> bool {
         let span = self.tree().span(node).range();
@@ -60,40 +74,4 @@ impl<'t> SourceDocument<'t> {
     pub(crate) fn tree(&self) -> &Tree<'_> {
         &self.document.tree
     }
-}
-
-/// A key or value in a [`SourceDocument`].
-pub(super) struct SourceScalar {
-    pub document: usize,
-    pub node: NodeId,
-    /// Set if it is a key.
-    pub value: Option<NodeId>,
-    /// The collections around it, innermost first.
-    pub collections: Vec<NodeId>,
-}
-
-pub(super) fn find_scalar(documents: &[SourceDocument<'_>], place: Place) -> Option<SourceScalar> {
-    documents.iter().enumerate().find_map(|(position, document)| {
-        if document.file != place.file {
-            return None;
-        }
-        let offset = place.span.start.checked_sub(document.offset)?;
-        let tree = document.tree();
-        let mut node = tree.root()?;
-        let mut value = None;
-        let mut collections = Vec::new();
-        for step in tree.way_to(offset) {
-            collections.insert(0, node);
-            node = match step {
-                TreeStep::Item(_, item) => item,
-                TreeStep::Key(key) => {
-                    let (_, child) = *tree.written_pairs(node).iter().find(|pair| pair.0 == key)?;
-                    value = (offset < tree.span(key).end).then_some(child);
-                    value.map_or(child, |_| key)
-                }
-            };
-        }
-        let scalar = SourceScalar { document: position, node, value, collections };
-        (document.to_file_span(tree.span(node)) == place.span).then_some(scalar)
-    })
 }

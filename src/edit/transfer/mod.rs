@@ -15,22 +15,20 @@ mod templates;
 mod values;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
-use std::fmt;
 
 use super::patch::{apply_edits, spans_conflict};
 use super::restored_comments::{KeptComments, restore_comments};
-use crate::analysis::source_map::EditedInputs;
+use crate::analysis::messages::group_by_key;
 use crate::base::finding::Edit;
 use crate::base::limit::Limit;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::yaml::{self, NodeId};
 
-use changes::{Change, Operation, find_changes};
+use changes::{Change, ManifestPair, Operation, list_paths};
 use documents::SourceDocument;
-use origins::OriginFinder;
-use templates::find_template;
+use origins::{MaskedFile, OriginFinder};
 pub(crate) use templates::is_template;
-pub(crate) use values::{SourceEdit, ValueOrigin, apply_source_edits, replaced_paths};
+pub(crate) use values::{ValueOrigin, replaced_paths};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
 const MAX_ATTEMPTS: usize = 12;
@@ -41,6 +39,7 @@ const MAX_SEPARATED: usize = 4;
 
 /// The new contents of edited files.
 pub(crate) type FileTexts = BTreeMap<FileId, String>;
+pub(crate) type SourceEdit = (FileId, Edit);
 
 /// A change that no source file could be made to produce.
 #[derive(Debug)]
@@ -48,7 +47,7 @@ pub(crate) struct UnresolvedChange {
     /// The changed field or list item, such as `spec.kubernetes.versions[1.34.3]`.
     pub path: String,
     /// Its most likely origin, as a file and a line of the unedited text.
-    pub origin: Option<(FileId, u32)>,
+    pub origin: Option<(FileId, usize)>,
     pub obstacle: TransferObstacle,
 }
 
@@ -69,20 +68,6 @@ impl TransferObstacle {
         matches!(self, Self::MissingFromTemplate | Self::WrittenByTemplate)
     }
 }
-
-impl UnresolvedChange {
-    fn new(path: &str) -> Self {
-        Self { path: path.to_owned(), origin: None, obstacle: TransferObstacle::Unknown }
-    }
-}
-
-impl fmt::Display for UnresolvedChange {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "cannot find the source of `{}`", self.path)
-    }
-}
-
-impl std::error::Error for UnresolvedChange {}
 
 /// An object to edit through its source files.
 #[derive(Clone, Copy)]
@@ -117,20 +102,21 @@ impl Transfer<'_> {
         let mut rounds = 0..MAX_ROUNDS;
         let mut limit = Limit::Unlimited;
         let mut unresolved = Vec::new();
-        // The changes that have no origin. The rest of their lists is skipped.
+        // The sections in which a change has no origin.
         let mut blocked = Vec::new();
-        while let Some(path) = self.find_open_change(&rendered, &blocked) {
-            let attempt = match rounds.next() {
-                Some(_) => self.attempt(texts, &rendered, &failures, &blocked, limit),
-                None => Err(UnresolvedChange::new(&path)),
-            };
-            let (trial, mut failed) = match attempt {
+        while rendered != self.intended {
+            let current = rendered.clone();
+            let manifests = ManifestPair::parse(&current, self.intended);
+            let mut changes = manifests.list_changes();
+            changes.retain(|change| !blocked.contains(&change.section));
+            let Some(first) = changes.first() else { break };
+            let attempt = rounds.next().map(|_| self.attempt(texts, &changes, &failures, limit));
+            let (trial, mut failed) = match attempt.unwrap_or(Err(first)) {
                 Ok(attempt) => attempt,
                 Err(change) => {
-                    let blamed = self.blame_template(&change.path, &rendered);
-                    unresolved
-                        .push(blamed.unwrap_or_else(|| self.locate(change.path, &original, texts)));
-                    blocked.push(path);
+                    let locate = || self.locate(change.path.clone(), &original, texts);
+                    unresolved.push(self.blame_template(change, &changes).unwrap_or_else(locate));
+                    blocked.push(first.section.clone());
                     continue;
                 }
             };
@@ -172,61 +158,30 @@ impl Transfer<'_> {
         if unresolved.is_empty() { Ok(()) } else { Err(unresolved) }
     }
 
-    fn find_open_change(&self, rendered: &str, blocked: &[String]) -> Option<String> {
-        if rendered == self.intended {
-            return None;
-        }
-        let current = yaml::read(rendered);
-        let intended = yaml::read(self.intended);
-        let changes = skip_blocked(find_changes(&current, (self.intended, &intended)), blocked);
-        changes.into_iter().next().map(|change| change.path)
-    }
-
     fn text<'t>(&'t self, texts: &'t FileTexts, file: FileId) -> &'t str {
         texts.get(&file).map_or(self.sources.get(file).text(), String::as_str)
     }
 
-    fn mask(&self, texts: &FileTexts) -> Vec<String> {
-        let mask = |file: &FileId| yaml::mask_expressions(self.text(texts, *file));
-        self.inputs.iter().map(mask).collect()
-    }
-
-    fn parse<'t>(&'t self, texts: &'t FileTexts, masked: &'t [String]) -> Vec<SourceDocument<'t>> {
-        let mut documents = Vec::new();
-        for (file, masked) in self.inputs.iter().zip(masked) {
-            documents.extend(SourceDocument::parse_all(*file, self.text(texts, *file), masked));
-        }
-        documents
-    }
-
-    fn create_finder<'t>(
-        &self,
-        texts: &FileTexts,
-        documents: &'t [SourceDocument<'t>],
-    ) -> OriginFinder<'t> {
-        let inputs = self.inputs.iter().map(|file| (*file, self.text(texts, *file)));
-        OriginFinder::new(documents, EditedInputs::new(inputs))
+    fn mask<'t>(&'t self, texts: &'t FileTexts) -> Vec<MaskedFile<'t>> {
+        let files = self.inputs.iter().map(|file| (*file, self.text(texts, *file)));
+        files.map(|(file, text)| (file, text, yaml::mask_expressions(text))).collect()
     }
 
     /// Makes up to `limit` of the outermost changes to one list, each in its best untried origin.
     /// Returns the new texts and the attempted paths, or else a change that has no origin left.
-    fn attempt(
+    fn attempt<'c>(
         &self,
         texts: &FileTexts,
-        rendered: &str,
+        changes: &'c [Change<'c>],
         failures: &HashMap<String, usize>,
-        blocked: &[String],
         limit: Limit,
-    ) -> Result<(FileTexts, HashSet<String>), UnresolvedChange> {
-        let current = yaml::read(rendered);
-        let intended = yaml::read(self.intended);
-        let changes = skip_blocked(find_changes(&current, (self.intended, &intended)), blocked);
+    ) -> Result<(FileTexts, HashSet<String>), &'c Change<'c>> {
         let masked = self.mask(texts);
-        let documents = self.parse(texts, &masked);
-        let mut finder = self.create_finder(texts, &documents);
+        let finder = OriginFinder::new(&masked);
+        let documents = &finder.documents;
         let parse_model = |text| SourceDocument::parse_all(self.inputs[0], text, text);
         let models: Vec<_> = self.models.iter().map(String::as_str).flat_map(parse_model).collect();
-        let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
+        let mut edits: Vec<SourceEdit> = Vec::new();
         let mut paths = HashSet::new();
         let mut targets = HashSet::new();
         // Edits at the end of a collection and at the end of its last member would get mixed up.
@@ -243,7 +198,7 @@ impl Transfer<'_> {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let origins = finder.list_origins(change);
             let mut preferred = values::list_renamed_references(change, &finder, &origins);
-            preferred.extend(operations::list_removals(change, &documents));
+            preferred.extend(operations::list_removals(change, documents));
             let candidates =
                 preferred.into_iter().chain(origins.into_iter().filter_map(|origin| {
                     let document = &documents[origin.document];
@@ -255,38 +210,31 @@ impl Transfer<'_> {
             let inserted = std::iter::once_with(|| values::list_inserted_strings(change, &finder));
             let mut candidates = candidates.chain(inserted.flatten());
             let candidate = if rank < MAX_ATTEMPTS { candidates.nth(rank) } else { None };
-            let (origin, edit) = candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
-            let file_edits = edits.entry(documents[origin.document].file).or_default();
+            let (origin, edit) = candidate.ok_or(change)?;
+            let (file, edit) = documents[origin.document].to_source_edit(edit);
             // A change that overlaps another, or shares its origin, waits for the next round.
-            if !file_edits.iter().any(|other| edits_overlap(other.span, edit.span))
+            if !edits.iter().any(|other| other.0 == file && edits_overlap(other.1.span, edit.span))
                 && targets.insert((origin.document, origin.node, change.member.as_str()))
             {
-                file_edits.push(edit);
+                edits.push((file, edit));
                 paths.insert(change.path.clone());
             }
         }
-        let mut trial = texts.clone();
-        for (file, edits) in edits {
-            let text = apply_edits(self.text(texts, file), edits)
-                .ok_or_else(|| UnresolvedChange::new(&changes[0].path))?;
-            trial.insert(file, text);
-        }
-        Ok((trial, paths))
+        Ok((apply_source_edits(self.sources, texts, edits).ok_or(&changes[0])?, paths))
     }
 
     /// Finds where to make a change by hand. If `path` is part of a new item, that is its list.
     fn locate(&self, path: String, original: &str, edited: &FileTexts) -> UnresolvedChange {
-        let current = yaml::read(original);
-        let intended = yaml::read(self.intended);
-        let changes = find_changes(&current, (self.intended, &intended));
+        let manifests = ManifestPair::parse(original, self.intended);
+        let changes = manifests.list_changes();
         let unedited = FileTexts::new();
-        let masked = self.mask(&unedited);
-        let documents = self.parse(&unedited, &masked);
+        let mut masked = self.mask(&unedited);
         let change = changes.iter().find(|change| path.starts_with(&change.path));
-        let find_line = |(file, offset)| (file, self.sources.get(file).position(offset).line);
+        let find_line = |(file, offset)| (file, self.sources.get(file).line_index(offset) + 1);
         // A change that was not planned is the side effect of another one in its list.
         let mut neighbors = changes.iter().filter(|other| path.starts_with(&other.section));
         if change.is_none()
+            && let documents = OriginFinder::new(&masked).documents
             && let Some(operation) =
                 neighbors.find_map(|other| operations::find_shifted(other, &documents))
         {
@@ -294,44 +242,13 @@ impl Transfer<'_> {
             return UnresolvedChange { path, origin, obstacle: TransferObstacle::ShiftedPatch };
         }
         // The file whose edit has had the side effect is the one that counts.
-        let mut inputs = self.inputs.to_vec();
-        if change.is_none() && inputs.iter().any(|file| edited.contains_key(file)) {
-            inputs.retain(|file| edited.contains_key(file));
+        if change.is_none() && self.inputs.iter().any(|file| edited.contains_key(file)) {
+            masked.retain(|(file, ..)| edited.contains_key(file));
         }
-        let mut finder = Transfer { inputs: &inputs, ..*self }.create_finder(&unedited, &documents);
+        let finder = OriginFinder::new(&masked);
         let change = change.or(changes.first());
         let origin = change.and_then(|change| finder.best_location(change)).map(find_line);
         UnresolvedChange { path, origin, obstacle: TransferObstacle::Unknown }
-    }
-
-    fn blame_template(&self, path: &str, rendered: &str) -> Option<UnresolvedChange> {
-        let current = yaml::read(rendered);
-        let intended = yaml::read(self.intended);
-        let changes = find_changes(&current, (self.intended, &intended));
-        let change = changes.iter().find(|change| change.path == path)?;
-        // A field that moves into a new one cannot go until the template writes that.
-        let is_replacement = |other: &&Change<'_>| {
-            other.adds_field()
-                && other.ancestors.last().map(|(_, parent)| *parent)
-                    == change.ancestors.last().map(|(_, parent)| *parent)
-        };
-        let change = if matches!(change.operation, Operation::Remove(_)) {
-            changes.iter().find(is_replacement).unwrap_or(change)
-        } else {
-            change
-        };
-        let template = find_template(change, self.template, self.inputs, self.sources)?;
-        let obstacle = match (change.adds_field(), template.has_field) {
-            (true, false) => TransferObstacle::MissingFromTemplate,
-            (_, true) => TransferObstacle::WrittenByTemplate,
-            (false, false) => return None,
-        };
-        let line = self.sources.get(template.file).position(template.offset).line;
-        Some(UnresolvedChange {
-            path: change.path.clone(),
-            origin: Some((template.file, line)),
-            obstacle,
-        })
     }
 
     /// Whether a change would add a field to a map that a template fills in from its values.
@@ -347,12 +264,18 @@ impl Transfer<'_> {
     }
 }
 
-/// Removes the changes that are in the same section as one with a `blocked` path.
-fn skip_blocked<'c>(mut changes: Vec<Change<'c>>, blocked: &[String]) -> Vec<Change<'c>> {
-    let stuck = changes.iter().filter(|change| blocked.contains(&change.path));
-    let sections: Vec<_> = stuck.map(|change| change.section.clone()).collect();
-    changes.retain(|change| !sections.contains(&change.section));
-    changes
+/// Returns `texts` with all `edits`, unless they conflict.
+pub(crate) fn apply_source_edits(
+    sources: &Sources,
+    texts: &FileTexts,
+    edits: Vec<SourceEdit>,
+) -> Option<FileTexts> {
+    let mut edited = texts.clone();
+    for (file, edits) in group_by_key(edits) {
+        let text = texts.get(&file).map_or(sources.get(file).text(), String::as_str);
+        edited.insert(file, apply_edits(text, edits)?);
+    }
+    Some(edited)
 }
 
 /// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
@@ -380,22 +303,12 @@ fn edits_overlap(left: Span, right: Span) -> bool {
 
 /// Returns the fields in which two manifests differ.
 pub(crate) fn changed_paths(current: &str, intended: &str) -> Vec<String> {
-    if current == intended {
-        return Vec::new();
-    }
-    let old = yaml::read(current);
-    let new = yaml::read(intended);
-    let changes = find_changes(&old, (intended, &new));
-    changes.into_iter().map(|change| change.path).collect()
+    list_paths(current, intended, |_| true)
 }
 
 /// Returns the new names of the fields that `intended` has only renamed.
 pub(crate) fn renamed_paths(current: &str, intended: &str) -> Vec<String> {
-    let old = yaml::read(current);
-    let new = yaml::read(intended);
-    let mut changes = find_changes(&old, (intended, &new));
-    changes.retain(|change| matches!(change.operation, Operation::Rename { .. }));
-    changes.into_iter().map(|change| change.path).collect()
+    list_paths(current, intended, |change| matches!(change.operation, Operation::Rename { .. }))
 }
 
 /// Returns the first field in which two manifests differ. The order of versions does not count,

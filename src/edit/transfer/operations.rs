@@ -30,12 +30,9 @@ pub(super) fn list_removals(
         {
             // Kustomize rejects an empty file.
             let edit = if tree.items(root).len() == 1 {
-                Some(Edit::new(document.to_file_span(tree.span(root)), "[]"))
+                Some(Edit::new(tree.span(root), "[]"))
             } else {
-                document
-                    .layout()
-                    .item_removal_span(root, node)
-                    .map(|span| Edit::deletion(document.to_file_span(span)))
+                document.layout().item_removal_span(root, node).map(Edit::deletion)
             };
             removals.extend(edit.map(|edit| (Origin { document: position, node }, edit)));
         }

@@ -1,15 +1,16 @@
 //! Finds the collections in source files that a rendered one may come from, by the guesses for its
 //! keys and values.
 
+use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
 use super::changes::{Change, Operation, Step, identity_node, index_members};
-use super::documents::{SourceDocument, SourceScalar, find_scalar};
+use super::documents::SourceDocument;
 use crate::analysis::source_map::{EditedInputs, Guess, RenderedValue};
 use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
-use crate::base::yaml::{NodeId, Tree};
+use crate::base::yaml::{Location, NodeId, Tree};
 
 /// How many origins of a collection are kept for finding those of its members.
 const MAX_ORIGINS: usize = 32;
@@ -23,31 +24,42 @@ pub(super) struct Origin {
     pub node: NodeId,
 }
 
+/// A source file, with its current text, and that text without template expressions.
+pub(super) type MaskedFile<'t> = (FileId, &'t str, String);
+
 pub(super) struct OriginFinder<'t> {
-    pub documents: &'t [SourceDocument<'t>],
+    pub documents: Vec<SourceDocument<'t>>,
     inputs: EditedInputs,
     /// The origins of rendered collections. All belong to one rendered document.
-    collections: HashMap<NodeId, Vec<Origin>>,
+    collections: RefCell<HashMap<NodeId, Vec<Origin>>>,
 }
 
 impl<'t> OriginFinder<'t> {
-    pub(super) fn new(documents: &'t [SourceDocument<'t>], inputs: EditedInputs) -> Self {
-        Self { documents, inputs, collections: HashMap::new() }
+    pub(super) fn new(files: &'t [MaskedFile<'t>]) -> Self {
+        let parse = |(file, text, masked): &'t MaskedFile<'t>| {
+            SourceDocument::parse_all(*file, text, masked)
+        };
+        let inputs = EditedInputs::new(files.iter().map(|(file, text, _)| (*file, *text)));
+        Self {
+            documents: files.iter().flat_map(parse).collect(),
+            inputs,
+            collections: RefCell::default(),
+        }
     }
 
     /// Returns the origins of the changed collection, most likely first.
-    pub(super) fn list_origins(&mut self, change: &Change<'_>) -> Vec<Origin> {
+    pub(super) fn list_origins(&self, change: &Change<'_>) -> Vec<Origin> {
         self.list_collections(change.current, &change.ancestors)
     }
 
     /// Returns the origins of a rendered scalar, most likely first.
     pub(super) fn list_scalars(&self, tree: &Tree<'_>, node: NodeId) -> Vec<Origin> {
-        let scalars = self.look_up(tree, node).into_iter().map(|(_, scalar)| scalar);
-        scalars.map(|scalar| Origin { document: scalar.document, node: scalar.node }).collect()
+        let scalars = self.look_up(tree, node).into_iter();
+        scalars.map(|(_, document, scalar)| Origin { document, node: scalar.node }).collect()
     }
 
     /// Returns the most likely position of the changed key or item, or of the nearest collection around it.
-    pub(super) fn best_location(&mut self, change: &Change<'_>) -> Option<(FileId, u32)> {
+    pub(super) fn best_location(&self, change: &Change<'_>) -> Option<(FileId, u32)> {
         let mut ancestors = change.ancestors.clone();
         if let (Operation::Delete(name), Some((_, list))) = (&change.operation, ancestors.last()) {
             let (_, item) = *index_members(change.current, *list).get(name)?;
@@ -58,38 +70,29 @@ impl<'t> OriginFinder<'t> {
             Some((depth, *self.list_collections(change.current, &ancestors[..depth]).first()?))
         })?;
         let document = &self.documents[origin.document];
-        let entry = match change.operation {
-            Operation::Set { key, .. }
-            | Operation::Remove(key)
-            | Operation::Rename { from: key, .. }
-                if depth == ancestors.len() =>
-            {
-                document.tree().get(origin.node, key)
-            }
-            _ => None,
-        };
+        let field = change.field().filter(|_| depth == ancestors.len());
+        let entry = field.and_then(|key| document.tree().get(origin.node, key));
         let start = document.tree().span(entry.map_or(origin.node, |entry| entry.key)).start;
         Some((document.file, document.offset + start))
     }
 
-    fn look_up(&self, tree: &Tree<'_>, node: NodeId) -> Vec<(Guess, SourceScalar)> {
+    /// Returns each guess with the position of its document.
+    fn look_up(&self, tree: &Tree<'_>, node: NodeId) -> Vec<(Guess, usize, Location)> {
         let Some(value) = RenderedValue::for_node(tree, node) else { return Vec::new() };
-        let guesses = self.inputs.list_guesses(&value).into_iter();
-        guesses
-            .filter_map(|guess| Some((guess, find_scalar(self.documents, guess.place)?)))
-            .collect()
+        let locate = |guess: Guess| {
+            let mut documents = self.documents.iter().enumerate();
+            documents
+                .find_map(|(index, document)| Some((guess, index, document.locate(guess.place)?)))
+        };
+        self.inputs.list_guesses(&value).into_iter().filter_map(locate).collect()
     }
 
     /// The more of the rendered keys and values a candidate has, the earlier it comes.
-    fn list_collections(
-        &mut self,
-        tree: &Tree<'_>,
-        ancestors: &[(Step<'_>, NodeId)],
-    ) -> Vec<Origin> {
+    fn list_collections(&self, tree: &Tree<'_>, ancestors: &[(Step<'_>, NodeId)]) -> Vec<Origin> {
         let Some((&(step, node), parents)) = ancestors.split_last() else {
             return Vec::new();
         };
-        if let Some(known) = self.collections.get(&node) {
+        if let Some(known) = self.collections.borrow().get(&node) {
             return known.clone();
         }
         let mut origins = Vec::new();
@@ -111,7 +114,7 @@ impl<'t> OriginFinder<'t> {
         }
         origins.stable_sort_by_key(|origin| Reverse(counts[origin]));
         origins.truncate(MAX_ORIGINS);
-        self.collections.insert(node, origins.clone());
+        self.collections.borrow_mut().insert(node, origins.clone());
         origins
     }
 
@@ -127,19 +130,17 @@ impl<'t> OriginFinder<'t> {
         };
         let mut found: Vec<_> =
             names.into_iter().flat_map(|name| self.look_up(tree, name)).collect();
-        found.stable_sort_by_key(|(guess, _)| Reverse(guess.rank(false)));
+        found.stable_sort_by_key(|(guess, ..)| Reverse(guess.rank(false)));
         let mut origins = Vec::new();
-        for (_, scalar) in found {
-            let source = self.documents[scalar.document].tree();
+        for (_, document, scalar) in found {
+            let source = self.documents[document].tree();
             // A name is a key, a field of its item, or the item itself.
             let mut outwards = scalar.collections.iter().copied().peekable();
             let item = scalar.value.or_else(|| {
                 outwards.next_if(|map| identity_node(source, *map) == Some(scalar.node))
             });
             let node = if is_item { item } else { outwards.next() };
-            origins.extend(
-                node.map(|node| Origin { document: scalar.document, node: source.target(node) }),
-            );
+            origins.extend(node.map(|node| Origin { document, node: source.target(node) }));
         }
         origins
     }
@@ -147,7 +148,7 @@ impl<'t> OriginFinder<'t> {
     /// Lists the source collections that have a plausible origin of a rendered scalar, each once.
     fn list_holders(&self, tree: &Tree<'_>, scalar: NodeId) -> BTreeSet<Origin> {
         let mut holders = BTreeSet::new();
-        for (guess, SourceScalar { document, collections, .. }) in self.look_up(tree, scalar) {
+        for (guess, document, Location { collections, .. }) in self.look_up(tree, scalar) {
             if guess.is_plausible() {
                 holders.extend(collections.into_iter().map(|node| Origin { document, node }));
             }

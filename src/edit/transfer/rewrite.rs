@@ -6,7 +6,6 @@ use super::changes::{
 use super::documents::SourceDocument;
 use super::origins::follow_step;
 use crate::base::finding::Edit;
-use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
 use crate::edit::copies::ItemCopy;
 use crate::edit::fragment::{Fragment, FragmentEntry, FragmentItem};
@@ -42,13 +41,7 @@ pub(super) fn build_edit(
     // Overwriting an expression with its result would disconnect it from its variable.
     let replaced = layout.text.get(edit.span.range())?;
     let is_literal = !replaced.contains("{{") && !replaced.contains("${");
-    (is_literal || matches!(change.operation, Operation::Delete(_))).then(|| Edit {
-        span: Span {
-            start: edit.span.start + document.offset,
-            end: edit.span.end + document.offset,
-        },
-        ..edit
-    })
+    (is_literal || matches!(change.operation, Operation::Delete(_))).then_some(edit)
 }
 
 fn remove_entry(layout: SourceLayout<'_>, map: NodeId, key: &str) -> Option<Edit> {
@@ -111,15 +104,8 @@ fn is_list_of_scalars(tree: &Tree<'_>, node: NodeId) -> bool {
 
 /// Returns the list that `item` is written in.
 fn enclosing_list(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
-    let mut node = tree.root()?;
-    for step in tree.way_to(tree.span(item).start) {
-        node = match step {
-            TreeStep::Key(key) => tree.get(node, tree.key(key))?.value,
-            TreeStep::Item(_, child) if child == item => return Some(node),
-            TreeStep::Item(_, child) => child,
-        };
-    }
-    None
+    let mut collections = tree.locate(tree.span(item).start)?.collections.into_iter();
+    collections.find(|list| tree.items(*list).contains(&item))
 }
 
 fn collect_maps(tree: &Tree<'_>, node: NodeId, maps: &mut Vec<NodeId>) {
@@ -220,7 +206,7 @@ fn copy_model(
                 break;
             }
             let step = match step {
-                TreeStep::Key(key) => Step::Key(tree.key(key)),
+                TreeStep::Key(key, _) => Step::Key(tree.key(key)),
                 TreeStep::Item(index, item) => identity_node(tree, item)
                     .map_or(Step::Index(index), |name| Step::Item((tree.key(name), 0))),
             };

@@ -2,65 +2,68 @@
 //! that no edit of the values has the intended effect.
 
 use super::changes::{Change, Operation, Step};
+use super::{Transfer, TransferObstacle, UnresolvedChange};
 use crate::analysis::embedded::string_field;
-use crate::base::source::{FileId, Source, Sources, Span};
-
-/// Where a template writes the map that has a field.
-pub(super) struct TemplatePosition {
-    pub file: FileId,
-    pub offset: u32,
-    /// Whether the template writes the field somewhere below.
-    pub has_field: bool,
-}
+use crate::base::source::{FileId, Source, Span};
 
 pub(crate) fn is_template(source: &Source) -> bool {
     source.path().rsplit(['/', '\\']).any(|part| part == "templates")
         && source.text().contains("{{")
 }
 
-/// Returns `None` unless `change` is about a field. `origin` is the template that Helm names.
-pub(super) fn find_template(
-    change: &Change<'_>,
-    origin: Option<&str>,
-    inputs: &[FileId],
-    sources: &Sources,
-) -> Option<TemplatePosition> {
-    let (Operation::Set { key: field, .. }
-    | Operation::Remove(field)
-    | Operation::Rename { from: field, .. }) = change.operation
-    else {
-        return None;
-    };
-    let kind =
-        format!("kind: {}", string_field(change.current, change.ancestors.first()?.1, "kind")?);
-    let templates = inputs.iter().rev().filter(|file| is_template(sources.get(**file)));
-    let candidates = templates.filter_map(|file| {
-        let source = sources.get(*file);
-        let text = source.text();
-        let is_origin = origin.is_some_and(|path| source.path().ends_with(path));
-        let start = text.find(&kind);
-        let mut offset = start.or(is_origin.then_some(0))?;
+impl Transfer<'_> {
+    /// Returns `None` unless `change`, which is one of `changes`, is about a field of a template.
+    pub(super) fn blame_template<'c>(
+        &self,
+        mut change: &'c Change<'c>,
+        changes: &'c [Change<'c>],
+    ) -> Option<UnresolvedChange> {
+        // A field that moves into a new one cannot go until the template writes that.
+        if matches!(change.operation, Operation::Remove(_)) {
+            let find_map = |change: &Change<'_>| change.ancestors.last().map(|(_, map)| *map);
+            let mut additions = changes.iter().filter(|other| other.adds_field());
+            change = additions.find(|other| find_map(other) == find_map(change)).unwrap_or(change);
+        }
+        let field = change.field()?;
+        let (file, mut offset) = self.find_template(change)?;
+        let source = self.sources.get(file);
         for (step, _) in &change.ancestors {
             if let Step::Key(key) = step {
-                let Some(found) = find_key(text, offset, key) else { break };
+                let Some(found) = find_key(source.text(), offset, key) else { break };
                 offset = found;
             }
         }
-        let written = find_key(text, offset, field);
-        let position = TemplatePosition {
-            file: *file,
-            offset: Span::at(written.unwrap_or(offset)).start,
-            has_field: written.is_some(),
+        let (obstacle, offset) = match find_key(source.text(), offset, field) {
+            Some(written) => (TransferObstacle::WrittenByTemplate, written),
+            None if change.adds_field() => (TransferObstacle::MissingFromTemplate, offset),
+            None => return None,
         };
-        // The named template may only include a helper, but never the template of another subchart.
-        let is_helper = source.path().ends_with(".tpl");
-        let directory =
-            origin.and_then(|path| path.rsplit_once('/')).map_or("", |(directory, _)| directory);
-        let rank =
-            (is_origin || is_helper, start.is_some(), source.path().contains(directory), is_origin);
-        Some((rank, position))
-    });
-    candidates.max_by_key(|(rank, _)| *rank).map(|(_, position)| position)
+        let origin = Some((file, source.line_index(Span::at(offset).start) + 1));
+        Some(UnresolvedChange { path: change.path.clone(), origin, obstacle })
+    }
+
+    /// Returns the template or helper that writes the object of a change, with the offset of its kind.
+    fn find_template(&self, change: &Change<'_>) -> Option<(FileId, usize)> {
+        let kind = string_field(change.current, change.ancestors.first()?.1, "kind")?;
+        let (directory, _) =
+            self.template.and_then(|path| path.rsplit_once('/')).unwrap_or_default();
+        let templates =
+            self.inputs.iter().rev().filter(|file| is_template(self.sources.get(**file)));
+        let candidates = templates.filter_map(|file| {
+            let path = self.sources.get(*file).path();
+            let is_named = self.template.is_some_and(|named| path.ends_with(named));
+            let start = self.sources.get(*file).text().find(&format!("kind: {kind}"));
+            // The named template may only include a helper, but never the template of another subchart.
+            let rank = (
+                is_named || path.ends_with(".tpl"),
+                start.is_some(),
+                path.contains(directory),
+                is_named,
+            );
+            Some((rank, (*file, start.or(is_named.then_some(0))?)))
+        });
+        candidates.max_by_key(|(rank, _)| *rank).map(|(_, position)| position)
+    }
 }
 
 /// Finds the next line with a key.

@@ -1,32 +1,15 @@
 //! Finds the source of a single rendered string by its value, whatever its key is there.
 
-use std::collections::BTreeMap;
-
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Sources};
-use crate::base::yaml::{self, NodeId, NodeValue, Tree, TreeStep};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::edit::fragment::{Fragment, FragmentEntry};
-use crate::edit::patch::apply_edits;
 use crate::edit::scalar::quote_like;
-use crate::edit::transfer::changes::{Change, Operation, find_changes};
+use crate::edit::transfer::changes::{Change, ManifestPair, Operation, list_paths};
 use crate::edit::transfer::documents::SourceDocument;
 use crate::edit::transfer::origins::{Origin, OriginFinder};
-use crate::edit::transfer::{FileTexts, Transfer};
-
-/// An edit of one source file.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SourceEdit {
-    pub file: FileId,
-    edit: Edit,
-}
-
-impl SourceEdit {
-    pub(crate) fn has_same_place(&self, other: &Self) -> bool {
-        self.file == other.file && self.edit.span == other.edit.span
-    }
-}
+use crate::edit::transfer::{FileTexts, SourceEdit, Transfer};
 
 /// A string in a source file that a rendered one may come from.
 #[derive(Debug)]
@@ -73,34 +56,7 @@ fn read_string<'t>(tree: &'t Tree<'_>, node: NodeId) -> Option<&'t str> {
 
 /// Returns the fields in which two manifests have different strings.
 pub(crate) fn replaced_paths(current: &str, intended: &str) -> Vec<String> {
-    let old = yaml::read(current);
-    let new = yaml::read(intended);
-    let replacements = find_changes(&old, (intended, &new))
-        .into_iter()
-        .filter(|change| ReplacedValue::from_change(change).is_some());
-    replacements.map(|change| change.path).collect()
-}
-
-/// Returns `texts` with all `edits`, unless they conflict.
-pub(crate) fn apply_source_edits(
-    sources: &Sources,
-    texts: &FileTexts,
-    edits: &[SourceEdit],
-) -> Option<FileTexts> {
-    let mut by_file = BTreeMap::<FileId, Vec<Edit>>::new();
-    for SourceEdit { file, edit } in edits {
-        let known = by_file.entry(*file).or_default();
-        if !known.contains(edit) {
-            known.push(edit.clone());
-        }
-    }
-    let mut edited = texts.clone();
-    for (file, edits) in by_file {
-        let text = texts.get(&file).map(String::as_str);
-        let text = apply_edits(text.unwrap_or(sources.get(file).text()), edits)?;
-        edited.insert(file, text);
-    }
-    Some(edited)
+    list_paths(current, intended, |change| ReplacedValue::from_change(change).is_some())
 }
 
 impl Transfer<'_> {
@@ -111,29 +67,28 @@ impl Transfer<'_> {
         rendered: &str,
         path: &str,
     ) -> Vec<ValueOrigin> {
-        let current = yaml::read(rendered);
-        let intended = yaml::read(self.intended);
-        let changes = find_changes(&current, (self.intended, &intended));
+        let manifests = ManifestPair::parse(rendered, self.intended);
+        let changes = manifests.list_changes();
         let change = changes.iter().find(|change| change.path == path);
         let Some((change, value)) = change.zip(change.and_then(ReplacedValue::from_change)) else {
             return Vec::new();
         };
         let masked = self.mask(texts);
-        let documents = self.parse(texts, &masked);
-        let finder = self.create_finder(texts, &documents);
+        let finder = OriginFinder::new(&masked);
         let mut origins = Vec::new();
         for (origin, edit) in list_equal_strings(change, &finder, &value) {
-            let document = &documents[origin.document];
-            let others = documents.iter().filter(|other| other.file != document.file);
+            let document = &finder.documents[origin.document];
+            let others = finder.documents.iter().filter(|other| other.file != document.file);
             let overrides = others.filter_map(|other| {
                 let edit = append_operation(other, &value)
                     .or_else(|| override_entry(other, document.tree(), origin.node, value.new))?;
-                Some(locate(other, edit))
+                Some(other.to_source_edit(edit))
             });
-            let before = self.text(texts, document.file).get(..edit.span.range().start);
+            let replacement = document.to_source_edit(edit);
+            let before = self.text(texts, document.file).get(..replacement.1.span.range().start);
             origins.push(ValueOrigin {
                 line: before.unwrap_or_default().split('\n').count(),
-                replacement: SourceEdit { file: document.file, edit },
+                replacement,
                 overrides: overrides.collect(),
             });
         }
@@ -185,17 +140,10 @@ fn list_equal_strings(
     for origin in finder.list_scalars(change.current, value.node) {
         let document = &finder.documents[origin.document];
         if read_string(document.tree(), origin.node) == Some(value.old) {
-            let edit = document.layout().replace_string(origin.node, value.new);
-            edits.push((origin, locate(document, edit).edit));
+            edits.push((origin, document.layout().replace_string(origin.node, value.new)));
         }
     }
     edits
-}
-
-/// Converts an edit of a document, which may be inside a block scalar, to one of its file.
-fn locate(document: &SourceDocument<'_>, edit: Edit) -> SourceEdit {
-    let span = document.to_file_span(edit.span);
-    SourceEdit { file: document.file, edit: Edit { span, ..edit } }
 }
 
 /// Adds the keys that lead to `node` to a document of the same kind: Helm values, which have none,
@@ -212,11 +160,8 @@ fn override_entry(
     if string_field(tree, map, "kind") != string_field(shared, shared.root()?, "kind") {
         return None;
     }
-    let keys = shared.way_to(shared.span(node).start).into_iter().map(|step| match step {
-        TreeStep::Key(key) => Some(shared.key(key)),
-        TreeStep::Item(..) => None,
-    });
-    let keys: Vec<&str> = keys.collect::<Option<_>>()?;
+    let steps = shared.way_to(shared.span(node).start).into_iter();
+    let keys: Vec<&str> = steps.map(|step| Some(shared.key(step.key()?))).collect::<Option<_>>()?;
     let mut missing = keys.as_slice();
     while let Some((_, child)) = layout.own_entry(map, missing.first()?) {
         map = child;

@@ -3,12 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use similar::ChangeTag;
-
 use super::document_rules::run_document_rules;
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Edit, Finding, Origin, Repair, Severity};
-use crate::base::line_diff::diff_lines;
+use crate::base::line_diff::{Hunk, list_hunks};
 use crate::base::model::path::FieldPath;
 use crate::base::secrets::{HIDDEN, SecretSpans, mask_cell, mask_key};
 use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
@@ -192,23 +190,11 @@ fn build_repair(mistake: &InputMistake, files: &[&ParsedFile<'_>]) -> Option<Rep
     let file = files.iter().find(|file| file.text == before)?.file;
     let old: Vec<&str> = before.split_inclusive('\n').collect();
     let new: Vec<&str> = after.split_inclusive('\n').collect();
-    let mut edits = Vec::new();
-    let mut offset = 0;
-    for run in diff_lines(&old, &new)
-        .chunk_by(|a, b| (a.0 == ChangeTag::Equal) == (b.0 == ChangeTag::Equal))
-    {
-        let start = offset;
-        let mut text = String::new();
-        for (tag, line) in run {
-            if *tag == ChangeTag::Insert {
-                text.push_str(line);
-            } else {
-                offset += line.len();
-            }
-        }
-        if run[0].0 != ChangeTag::Equal {
-            edits.push(Edit::new(Span::new(start, offset), text));
-        }
-    }
+    let ends = before.match_indices('\n').map(|(end, _)| end + 1);
+    let starts: Vec<usize> = std::iter::once(0).chain(ends).chain([before.len()]).collect();
+    let replace = |hunk: Hunk| {
+        Edit::new(Span::new(starts[hunk.old.start], starts[hunk.old.end]), new[hunk.new].concat())
+    };
+    let edits = list_hunks(&old, &new).into_iter().map(replace).collect();
     Some(Repair { file, edits })
 }

@@ -106,7 +106,7 @@ fn move_findings(
     for mut finding in findings {
         let from = finding.place;
         let identity = identify_finding(&finding);
-        map.relocate_finding(&mut finding);
+        map.relocate(&mut finding);
         let landscapes = (0..all.len()).filter(|index| all[*index].findings.contains(&identity));
         reach.entry((finding.rule, finding.place)).or_default().extend(landscapes);
         if seen.insert(identify_finding(&finding)) {

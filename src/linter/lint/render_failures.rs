@@ -3,10 +3,10 @@
 use super::decoding::find_syntax_errors;
 use super::inputs::{parse_inputs, parse_text, report_mistake};
 use crate::analysis::landscape::ParsedFile;
-use crate::analysis::probes::texts::ParsedData;
+use crate::analysis::probes::texts::{ParsedData, parse_data};
 use crate::analysis::probes::{InsertionMistake, explain_failure, find_broken_insertion};
 use crate::base::finding::{Finding, Severity};
-use crate::base::source::rendering::{DataFile, Rendering};
+use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileId, Sources};
 use crate::linter::rules::yaml::{duplicate_key, ignored_content};
 use crate::linter::suppress::anchor_findings;
@@ -20,9 +20,8 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
             || rendering.data.iter().any(|data| data.file == *file)
     };
     let mut files = parse_inputs(sources, rendering.inputs.iter().copied().filter(is_parsed));
-    files.extend(
-        rendering.data.iter().filter_map(|data| parse_embedded(data, rendering.is_helm, sources)),
-    );
+    let data = parse_data(&rendering.data, rendering.is_helm, sources);
+    files.extend(data.iter().filter_map(|parsed| parse_embedded(parsed, sources)));
     let mut findings = find_syntax_errors(sources, files.iter());
     // Helm accepts a duplicate key, and any other error is more certain to stop Kustomize.
     let is_duplicate = |finding: &Finding| finding.rule == duplicate_key::RULE.name;
@@ -62,17 +61,14 @@ fn report_insertion(rendering: &Rendering, sources: &Sources) -> Option<Finding>
 }
 
 /// Returns a file with only the YAML that a renderer parses from its strings.
-fn parse_embedded<'s>(
-    data: &DataFile,
-    is_helm: bool,
-    sources: &'s Sources,
-) -> Option<ParsedFile<'s>> {
-    let source = sources.get(data.file);
-    let spans = ParsedData::new(source).list_embedded(data, is_helm);
+fn parse_embedded<'s>(parsed: &ParsedData<'_>, sources: &'s Sources) -> Option<ParsedFile<'s>> {
+    let source = sources.get(parsed.data.file);
+    let embedded = parsed.list_texts().into_iter().filter(|text| text.is_embedded);
+    let spans: Vec<_> = embedded.map(|text| text.document.span).collect();
     if spans.is_empty() {
         return None;
     }
-    let mut file = parse_text(data.file, source, source.blocks().text());
+    let mut file = parse_text(parsed.data.file, source, source.blocks().text());
     file.documents.retain(|document| spans.contains(&document.span));
     Some(file)
 }

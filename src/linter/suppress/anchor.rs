@@ -92,7 +92,7 @@ fn key_path(tree: &Tree<'_>, offset: u32, quote: &mut Quote<'_>) -> String {
     let mut out = String::new();
     for step in tree.way_to(offset) {
         match step {
-            TreeStep::Key(key) => {
+            TreeStep::Key(key, _) => {
                 if !out.is_empty() {
                     out.push('.');
                 }

@@ -4,7 +4,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::schema::{Field, Shape, Type, root};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
+use crate::base::yaml::{NodeId, TreeStep};
 use crate::gardener::shoot::validation::{ConfigSection, Extension};
 use crate::output::schemas;
 
@@ -61,10 +61,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
     for step in tree.way_to(byte) {
         let shape = levels.last().and_then(|level: &EnclosingNode| level.shape);
         let (next, shape, field, key) = match step {
-            TreeStep::Key(key) => {
-                let Some(value) = find_value(tree, node, key) else {
-                    break;
-                };
+            TreeStep::Key(key, value) => {
                 let (shape, field) = child_schema(item, shape, node, key, value);
                 (value, shape, field, Some(key))
             }
@@ -137,14 +134,4 @@ pub(super) fn find_shoot_config(
         _ => return None,
     };
     Some((Extension::find_provider(type_of("provider"))?, section))
-}
-
-/// The value of a key node, without resolving merges.
-fn find_value(tree: &Tree<'_>, map: NodeId, key: NodeId) -> Option<NodeId> {
-    match tree.node(map).kind {
-        NodeKind::Mapping(pairs) => {
-            pairs.iter().find(|(candidate, _)| *candidate == key).map(|(_, value)| *value)
-        }
-        _ => None,
-    }
 }

@@ -1,12 +1,12 @@
 //! Shows the findings of the last render in a buffer, which may have been edited since.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use lsp_types::Diagnostic;
-use similar::ChangeTag;
 
 use super::RenderedFolder;
-use crate::base::line_diff::diff_lines;
+use crate::analysis::source_map::compare_sources;
+use crate::base::line_diff::follow_line;
 use crate::base::source::Source;
 use crate::lsp::features::{self, PositionEncoding};
 use crate::lsp::uris::ClientDocuments;
@@ -26,11 +26,12 @@ impl RenderedFolder {
                 continue;
             };
             let uris = ClientDocuments { open: BTreeMap::new(), versioned: false, sources };
-            let lines = map_unchanged_lines(sources.get(file).text(), buffer.text());
+            let hunks = compare_sources(sources.get(file), buffer);
             let known = diagnostics.len();
             for mut diagnostic in features::diagnostics(findings, file, sources, &uris, encoding) {
                 let range = &mut diagnostic.range;
-                let Some(&line) = lines.get(&range.start.line) else { continue };
+                let line = follow_line(&hunks, range.start.line as usize);
+                let Some(Ok(line)) = line.map(u32::try_from) else { continue };
                 range.end.line = line + (range.end.line - range.start.line);
                 range.start.line = line;
                 if !diagnostics[..known]
@@ -42,21 +43,4 @@ impl RenderedFolder {
             }
         }
     }
-}
-
-/// Returns the new number of each line that is unchanged, by its old number.
-fn map_unchanged_lines(old: &str, new: &str) -> HashMap<u32, u32> {
-    // A finding can be at the very end.
-    let [old, new] = [old, new].map(|text| Vec::from_iter(text.lines().chain([""])));
-    let mut numbers = HashMap::new();
-    let mut old_line = 0;
-    let mut new_line = 0;
-    for (tag, _) in diff_lines(&old, &new) {
-        if tag == ChangeTag::Equal {
-            numbers.insert(old_line, new_line);
-        }
-        old_line += u32::from(tag != ChangeTag::Insert);
-        new_line += u32::from(tag != ChangeTag::Delete);
-    }
-    numbers
 }

@@ -20,7 +20,7 @@ pub(super) fn locate_in_repository<'f>(
             || finding.related.iter().any(|label| is_rendered(label.place))
         {
             let moved = &mut located.to_mut()[index];
-            map.relocate_finding(moved);
+            map.relocate(moved);
             // A template or a base serves several objects, so the new location does not name one.
             if let Some(kind) = &finding.subject.kind
                 && moved.place != finding.place

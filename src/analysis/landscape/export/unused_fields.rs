@@ -49,7 +49,7 @@ pub(super) fn find_unused_fields(
     }
     let find = |path: &[&str]| {
         let (name, parents) = path.split_last()?;
-        let map = parents.iter().try_fold(root, |map, name| Some(tree.get(map, name)?.value))?;
+        let map = tree.follow(root, parents)?;
         let entry = tree.get(map, name)?;
         let key = tree.span(entry.key).range();
         let value = tree.span(entry.value).range();

@@ -5,6 +5,7 @@
 //! others, and a shared value changes only if all of its users need that.
 
 mod origins;
+mod proposals;
 mod versions;
 
 use std::collections::btree_map::Entry;
@@ -15,13 +16,16 @@ use super::users::{AllowedChanges, FixUsers};
 use crate::analysis::source_map::SourceFix;
 use crate::base::source::FileId;
 use crate::cli::edits::verifier::EditedLandscape;
-use crate::edit::{FileTexts, KeptComments, Transfer, first_difference, input_files};
+use crate::edit::{FileTexts, KeptComments, Transfer, first_difference};
 use crate::host::CliResult;
 use crate::input::landscapes::{RenderedLandscape, name_manifest};
 
 /// A rendered manifest with fixes.
-pub(super) struct FixedManifest<'a> {
+pub(super) struct FixTarget<'a> {
     pub file: FileId,
+    /// Its key in a [`RenderedLandscape`], once [`transfer_fixes`] has rendered that.
+    pub key: String,
+    pub inputs: Vec<FileId>,
     pub intended: &'a str,
     /// Whether it gets running versions, each of which is useful without its other fixes.
     pub has_versions: bool,
@@ -38,28 +42,17 @@ pub(super) struct TransferredFixes {
     pub failures: Vec<UnfixedField>,
 }
 
-/// Edits the source files of `manifests`, starting from the edits so far in `texts`.
+/// Edits the source files of `targets`, starting from the edits so far in `texts`.
 pub(super) fn transfer_fixes(
     users: &FixUsers<'_, '_>,
-    manifests: &[FixedManifest<'_>],
+    mut targets: Vec<FixTarget<'_>>,
     texts: FileTexts,
 ) -> CliResult<TransferredFixes> {
     let sources = users.sources;
-    let landscape = users.find_owner(manifests[0].file);
+    let landscape = users.find_owner(targets[0].file);
     let current = users.verifier.render(landscape, &texts)?;
-    let mut targets = Vec::new();
-    for manifest in manifests {
-        let FixedManifest { file, intended, has_versions, ref source_fixes } = *manifest;
-        let key = current.find_key(sources.get(file));
-        let inputs = input_files(sources.get(file), sources);
-        targets.push(FixTarget {
-            file,
-            key,
-            inputs,
-            intended,
-            has_versions,
-            source_fixes: source_fixes.as_deref(),
-        });
+    for target in &mut targets {
+        target.key = current.find_key(sources.get(target.file));
     }
     let mut counts = HashMap::new();
     for file in sources.iter().filter_map(|(_, source)| source.rendered_from()).flatten() {
@@ -88,17 +81,6 @@ pub(super) fn transfer_fixes(
         texts: editor.texts,
         failures: failures.into_values().flatten().collect(),
     })
-}
-
-/// A [`FixedManifest`] with its source files.
-struct FixTarget<'a> {
-    file: FileId,
-    /// Its key in a [`RenderedLandscape`].
-    key: String,
-    inputs: Vec<FileId>,
-    intended: &'a str,
-    has_versions: bool,
-    source_fixes: Option<&'a [&'a SourceFix]>,
 }
 
 struct SourceEditor<'a, 'io> {
@@ -223,8 +205,7 @@ impl SourceEditor<'_, '_> {
             Ok(()) => Ok((texts, last)),
             Err(mut changes) => {
                 let change = changes.swap_remove(0);
-                let origin = change.origin.map(|(file, line)| (file, line as usize));
-                let failure = self.describe_failure(target, change.path, origin);
+                let failure = self.describe_failure(target, change.path, change.origin);
                 Err(Box::new(UnfixedField { side_effect, ..failure }))
             }
         }

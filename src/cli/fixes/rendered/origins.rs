@@ -2,165 +2,91 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use similar::ChangeTag;
-
+use super::proposals::Proposal;
 use super::{FixTarget, SourceEditor};
-use crate::analysis::source_map::SourceFix;
+use crate::analysis::source_map::{SourceFix, compare_sources};
 use crate::base::finding::Edit;
-use crate::base::line_diff::diff_lines;
-use crate::base::source::{FileId, Source, Span};
-use crate::cli::fixes::unfixed::{SideEffect, UnfixedField};
-use crate::cli::fixes::users::AllowedChanges;
-use crate::edit::patch::apply_edits;
-use crate::edit::{FileTexts, first_difference};
+use crate::base::line_diff::follow_line;
+use crate::base::source::{FileId, Place, Source, Span};
+use crate::cli::fixes::unfixed::UnfixedField;
+use crate::edit::{FileTexts, SourceEdit, first_difference};
 
 impl SourceEditor<'_, '_> {
-    /// Replaces the keys and values that the findings of `targets` show. They are tried together,
-    /// and split if that does harm.
+    /// Replaces the keys and values that the findings of `targets` show.
     pub(super) fn edit_origins(
         &mut self,
         targets: &[&FixTarget<'_>],
         failures: &mut BTreeMap<FileId, Vec<UnfixedField>>,
     ) {
-        let Some(texts) = self.replace_texts(targets).filter(|texts| *texts != self.texts) else {
-            return;
-        };
-        let allowed =
-            AllowedChanges { intended: Some(&self.intended), ..AllowedChanges::default() };
-        let after = self.render(&texts);
-        let result = after.map(|after| self.verify(&texts, &after, &allowed).map(|()| after));
-        match (result, targets) {
-            (Some(Ok(after)), _)
-                if targets
-                    .iter()
-                    .any(|target| self.has_changed(target, after.text(&target.key))) =>
-            {
-                self.texts = texts;
-                self.current = after;
-            }
-            (result, [target]) => {
-                failures.insert(
-                    target.file,
-                    vec![self.explain_refusal(target, result.and_then(Result::err))],
-                );
-            }
-            _ => {
-                let (first, second) = targets.split_at(targets.len() / 2);
-                self.edit_origins(first, failures);
-                self.edit_origins(second, failures);
-            }
-        }
-    }
-
-    fn has_changed(&self, target: &FixTarget<'_>, rendered: &str) -> bool {
-        self.current.text(&target.key) != rendered
-    }
-
-    fn explain_refusal(
-        &self,
-        target: &FixTarget<'_>,
-        side_effect: Option<SideEffect>,
-    ) -> UnfixedField {
         let sources = self.users.sources;
-        let field = first_difference(self.current.text(&target.key), target.intended);
-        let origin = list_edits(target)
-            .next()
-            .map(|(file, edit)| (file, sources.get(file).line_index(edit.span.start) + 1));
-        UnfixedField {
-            side_effect,
-            ..self.describe_failure(target, field.unwrap_or_default(), origin)
+        let mut proposals = self.propose_origins(targets);
+        proposals.retain(|proposal| !proposal.edits.is_empty());
+        let unfixed =
+            Vec::from_iter(targets.iter().map(|target| self.current.text(&target.key).to_owned()));
+        let mut harmful = self.try_proposals(&proposals, &|index, before, after| {
+            before.text(&targets[index].key) != after.text(&targets[index].key)
+        });
+        for index in proposals.into_iter().flat_map(|proposal| proposal.goals) {
+            let target = targets[index];
+            if self.current.text(&target.key) == unfixed[index] {
+                let field = first_difference(&unfixed[index], target.intended).unwrap_or_default();
+                let place = list_edits(target).next().map(|fix| fix.place);
+                let origin = place.map(|Place { file, span }| {
+                    (file, sources.get(file).line_index(span.start) + 1)
+                });
+                let failure = self.describe_failure(target, field, origin);
+                let side_effect = harmful.remove(&index);
+                failures.insert(target.file, vec![UnfixedField { side_effect, ..failure }]);
+            }
         }
     }
 
-    /// Skips an edit whose line has changed, as when another manifest shares it.
-    fn replace_texts(&self, targets: &[&FixTarget<'_>]) -> Option<FileTexts> {
-        let mut edits: BTreeMap<FileId, BTreeMap<Span, &str>> = BTreeMap::new();
-        for (file, edit) in targets.iter().flat_map(|target| list_edits(target)) {
-            edits.entry(file).or_default().entry(edit.span).or_insert(&edit.text);
+    /// Skips an edit whose line has changed, as when another landscape shares it.
+    fn propose_origins(&self, targets: &[&FixTarget<'_>]) -> Vec<Proposal> {
+        let sources = self.users.sources;
+        let mut edited = BTreeMap::new();
+        for (file, text) in &self.texts {
+            let current = Source::new("", text);
+            edited.insert(*file, (compare_sources(sources.get(*file), &current), current));
         }
-        let mut texts = self.texts.clone();
-        for (file, edits) in edits {
-            let source = self.users.sources.get(file);
-            let current = self.texts.get(&file).map_or(source.text(), String::as_str);
-            let starts = locate_lines(source, current);
-            let relocate = |(span, text): (Span, &str)| {
-                let line = source.line_index(span.start);
-                let start = (*starts.get(line)?)? + span.range().start
-                    - source.line_span(line).range().start;
-                Some(Edit::new(Span::new(start, start + span.len()), text))
-            };
-            let edits: Vec<Edit> = edits.into_iter().filter_map(relocate).collect();
-            if !edits.is_empty() {
-                texts.insert(file, apply_edits(current, edits)?);
+        let relocate = |fix: &SourceFix| -> Option<SourceEdit> {
+            let Place { file, mut span } = fix.place;
+            if let Some((hunks, current)) = edited.get(&file) {
+                let line = sources.get(file).line_index(span.start);
+                let column = span.start - sources.get(file).line_span(line).start;
+                let start = current.line_span(follow_line(hunks, line)?).start + column;
+                span = Span { start, end: start + (span.end - span.start) };
             }
-        }
-        Some(texts)
+            Some((file, Edit::new(span, fix.text.as_ref()?)))
+        };
+        let edits = targets.iter().map(|target| list_edits(target).filter_map(relocate).collect());
+        edits.enumerate().map(|(index, edits)| Proposal { edits, goals: vec![index] }).collect()
     }
 
     /// Whether `trial` changes only the maps and lists that the findings of a target show.
     pub(super) fn is_at_origins(&self, target: &FixTarget<'_>, trial: &FileTexts) -> bool {
-        let Some(fixes) = target.source_fixes else { return true };
-        trial.iter().filter(|(file, text)| self.texts.get(file) != Some(text)).all(
-            |(file, text)| {
-                let source = self.users.sources.get(*file);
-                let earlier = self
-                    .texts
-                    .get(file)
-                    .map(|text| list_changed_lines(source, text))
-                    .unwrap_or_default();
-                let is_shown = |line: &usize| {
-                    fixes.iter().any(|fix| {
-                        let (shown, span) = match fix {
-                            SourceFix::Text(file, edit) => (*file, edit.span),
-                            SourceFix::Entries(place) => (place.file, place.span),
-                        };
-                        shown == *file
-                            && (source.line_index(span.start)..=source.line_index(span.end) + 1)
-                                .contains(line)
-                    })
-                };
-                list_changed_lines(source, text).difference(&earlier).all(is_shown)
-            },
-        )
+        let Some(fixes) = &target.source_fixes else { return true };
+        let mut edited = trial.iter().filter(|(file, text)| self.texts.get(file) != Some(text));
+        edited.all(|(file, text)| {
+            let source = self.users.sources.get(*file);
+            let earlier = self.texts.get(file).map_or(source.text(), String::as_str);
+            let mut allowed = list_changed_lines(source, earlier);
+            for place in fixes.iter().map(|fix| fix.place).filter(|place| place.file == *file) {
+                allowed.extend(
+                    source.line_index(place.span.start)..=source.line_index(place.span.end) + 1,
+                );
+            }
+            list_changed_lines(source, text).is_subset(&allowed)
+        })
     }
 }
 
-fn list_edits<'t>(target: &'t FixTarget<'_>) -> impl Iterator<Item = (FileId, &'t Edit)> {
-    target.source_fixes.into_iter().flatten().filter_map(|fix| match fix {
-        SourceFix::Text(file, edit) => Some((*file, edit)),
-        SourceFix::Entries(_) => None,
-    })
+fn list_edits<'t>(target: &'t FixTarget<'_>) -> impl Iterator<Item = &'t SourceFix> {
+    target.source_fixes.iter().flatten().copied().filter(|fix| fix.text.is_some())
 }
 
-fn compare_lines<'t>(source: &'t Source, edited: &'t str) -> Vec<(ChangeTag, &'t str)> {
-    let [old, new] = [source.text(), edited].map(|text| Vec::from_iter(text.split_inclusive('\n')));
-    diff_lines(&old, &new)
-}
-
-/// Returns for each line of a source where it starts in the `edited` text, unless it has changed.
-fn locate_lines(source: &Source, edited: &str) -> Vec<Option<usize>> {
-    let mut starts = Vec::new();
-    let mut offset = 0;
-    for (tag, line) in compare_lines(source, edited) {
-        if tag != ChangeTag::Insert {
-            starts.push((tag == ChangeTag::Equal).then_some(offset));
-        }
-        if tag != ChangeTag::Delete {
-            offset += line.len();
-        }
-    }
-    starts
-}
-
-/// Lists the lines of a source that are deleted, or above which something is inserted.
+/// Lists the lines of a source that are replaced, or above which something is inserted.
 fn list_changed_lines(source: &Source, edited: &str) -> BTreeSet<usize> {
-    let mut changed = BTreeSet::new();
-    let mut index = 0;
-    for (tag, _) in compare_lines(source, edited) {
-        if tag != ChangeTag::Equal {
-            changed.insert(index);
-        }
-        index += usize::from(tag != ChangeTag::Insert);
-    }
-    changed
+    let hunks = compare_sources(source, &Source::new("", edited)).into_iter();
+    hunks.flat_map(|hunk| hunk.old.start..hunk.old.end.max(hunk.old.start + 1)).collect()
 }

@@ -1,18 +1,16 @@
 //! Writes running versions to the source files of rendered manifests.
 //!
 //! A version is replaced at its origin, or overridden in a more specific file if other objects share
-//! that. The edits for all Shoots are tried together, and are only split if they do harm.
+//! that.
 
 use std::collections::{BTreeMap, HashMap};
 
+use super::proposals::Proposal;
 use super::{FixTarget, SourceEditor};
 use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
 use crate::cli::fixes::unfixed::{SideEffect, UnfixedField};
-use crate::cli::fixes::users::AllowedChanges;
-use crate::edit::{
-    FileTexts, SourceEdit, ValueOrigin, apply_source_edits, changed_paths, replaced_paths,
-};
+use crate::edit::{SourceEdit, ValueOrigin, changed_paths, replaced_paths};
 use crate::input::landscapes::RenderedLandscape;
 
 /// The number of origins or overrides that are tried for one version.
@@ -31,26 +29,11 @@ impl Version<'_> {
     }
 }
 
-/// An edit, and the positions of the versions that it is meant to write.
-struct Proposal {
-    edit: SourceEdit,
-    versions: Vec<usize>,
-}
-
 fn propose(proposals: &mut Vec<Proposal>, edit: SourceEdit, version: usize) {
-    match proposals.iter_mut().find(|proposal| proposal.edit == edit) {
-        Some(proposal) => proposal.versions.push(version),
-        None => proposals.push(Proposal { edit, versions: vec![version] }),
+    match proposals.iter_mut().find(|proposal| proposal.edits[0] == edit) {
+        Some(proposal) => proposal.goals.push(version),
+        None => proposals.push(Proposal { edits: vec![edit], goals: vec![version] }),
     }
-}
-
-/// The progress of one set of proposals.
-struct Batch {
-    /// The texts that the edits refer to.
-    start: FileTexts,
-    kept: Vec<SourceEdit>,
-    /// The versions whose edit works, but does harm.
-    harmful: BTreeMap<usize, SideEffect>,
 }
 
 /// Writes the versions of `targets`, and returns those that remain by manifest.
@@ -117,9 +100,9 @@ impl VersionPass<'_, '_, '_> {
         let Version { target, path } = &self.versions[index];
         let rendered = editor.current.text(&target.key);
         let mut origins = editor.transfer(target).find_value_origins(&editor.texts, rendered, path);
-        origins.stable_sort_by_key(|origin| editor.count_users(origin.replacement.file));
+        origins.stable_sort_by_key(|origin| editor.count_users(origin.replacement.0));
         let mut origin = origins.into_iter().nth(rank)?;
-        origin.overrides.stable_sort_by_key(|edit| editor.count_users(edit.file));
+        origin.overrides.stable_sort_by_key(|(file, _)| editor.count_users(*file));
         origin.overrides.truncate(MAX_ATTEMPTS);
         Some(origin)
     }
@@ -133,7 +116,7 @@ impl VersionPass<'_, '_, '_> {
         let mut lines = HashMap::new();
         for &index in pending {
             if let Some(origin) = self.find_origin(index, rank) {
-                lines.insert(index, (origin.replacement.file, origin.line));
+                lines.insert(index, (origin.replacement.0, origin.line));
                 propose(&mut proposals, origin.replacement, index);
             }
         }
@@ -144,16 +127,17 @@ impl VersionPass<'_, '_, '_> {
     /// the other versions.
     fn list_outvoted(&self, proposals: &[Proposal]) -> Vec<usize> {
         let manifest = |index: &usize| self.versions[*index].target.file;
+        let locate = |proposal: &Proposal| (proposal.edits[0].0, proposal.edits[0].1.span);
         let mut outvoted = Vec::new();
         for proposal in proposals {
             let winner = proposals
                 .iter()
-                .filter(|other| other.edit.has_same_place(&proposal.edit))
-                .max_by_key(|other| other.versions.len());
-            if let Some(winner) = winner.filter(|winner| winner.edit != proposal.edit) {
+                .filter(|other| locate(other) == locate(proposal))
+                .max_by_key(|other| other.goals.len());
+            if let Some(winner) = winner.filter(|winner| winner.edits != proposal.edits) {
                 // The pools of one Shoot more likely have separate origins with equal values.
-                outvoted.extend(proposal.versions.iter().filter(|index| {
-                    winner.versions.iter().any(|other| manifest(other) != manifest(index))
+                outvoted.extend(proposal.goals.iter().filter(|index| {
+                    winner.goals.iter().any(|other| manifest(other) != manifest(index))
                 }));
             }
         }
@@ -174,7 +158,9 @@ impl VersionPass<'_, '_, '_> {
                     return false;
                 };
                 // Two insertions into one file could add the same key, so the second one waits.
-                if proposals.iter().all(|other| other.edit.file != edit.file || other.edit == edit)
+                if proposals
+                    .iter()
+                    .all(|other| other.edits[0].0 != edit.0 || other.edits[0] == edit)
                 {
                     propose(&mut proposals, edit, *index);
                     *attempt += 1;
@@ -185,54 +171,9 @@ impl VersionPass<'_, '_, '_> {
         }
     }
 
-    /// Keeps the proposals that write a version and do no harm. Returns [`Batch::harmful`].
     fn try_proposals(&mut self, proposals: &[Proposal]) -> BTreeMap<usize, SideEffect> {
-        let mut batch =
-            Batch { start: self.editor.texts.clone(), kept: Vec::new(), harmful: BTreeMap::new() };
-        self.try_together(&Vec::from_iter(proposals), &mut batch);
-        batch.harmful
-    }
-
-    fn try_together(&mut self, proposals: &[&Proposal], batch: &mut Batch) {
-        if proposals.is_empty() {
-            return;
-        }
-        let editor = &*self.editor;
-        let mut edits = batch.kept.clone();
-        edits.extend(proposals.iter().map(|proposal| proposal.edit.clone()));
-        let texts = apply_source_edits(editor.users.sources, &batch.start, &edits);
-        let Some((after, texts)) = texts.and_then(|texts| Some((editor.render(&texts)?, texts)))
-        else {
-            return self.try_halves(proposals, batch);
-        };
-        let is_newly_written = |index: &usize| {
-            let version = &self.versions[*index];
-            version.is_written(&after) && !version.is_written(&editor.current)
-        };
-        let allowed =
-            AllowedChanges { intended: Some(&editor.intended), ..AllowedChanges::default() };
-        if let Err(effect) = editor.verify(&texts, &after, &allowed) {
-            if let [proposal] = proposals {
-                let written = proposal.versions.iter().copied().filter(is_newly_written);
-                batch.harmful.extend(written.map(|index| (index, effect.clone())));
-            }
-            return self.try_halves(proposals, batch);
-        }
-        let mut effective = proposals.to_vec();
-        effective.retain(|proposal| proposal.versions.iter().any(is_newly_written));
-        if effective.len() < proposals.len() {
-            return self.try_together(&effective, batch);
-        }
-        self.editor.texts = texts;
-        self.editor.current = after;
-        batch.kept = edits;
-    }
-
-    fn try_halves(&mut self, proposals: &[&Proposal], batch: &mut Batch) {
-        if proposals.len() > 1 {
-            let (first, second) = proposals.split_at(proposals.len() / 2);
-            self.try_together(first, batch);
-            self.try_together(second, batch);
-        }
+        self.editor.try_proposals(proposals, &|index, before, after| {
+            self.versions[index].is_written(after) && !self.versions[index].is_written(before)
+        })
     }
 }

@@ -5,18 +5,17 @@ use std::path::Path;
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::analysis::probes::outcome::{ChangedFields, Outcome, parse_objects, subtract};
-use crate::analysis::probes::volatility::find_volatility;
+use crate::analysis::probes::outcome::{ChangedFields, Outcome, subtract};
 use crate::base::config::file::LandscapeConfig;
 use crate::base::source::rendering::Volatility;
 use crate::base::source::{FileId, Source, Sources};
 use crate::input::landscapes::assembly::discovery::discover;
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::files::hunks::CodeLines;
+use crate::input::landscapes::files::volatility::find_volatility;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::probe_monitor::{EarlyEnd, ProbeMonitor, Trace};
+use crate::input::landscapes::loading::probe_monitor::{EarlyEnd, ProbeMonitor};
 use crate::input::landscapes::loading::sources::load_landscape;
 use crate::input::landscapes::rendering::archives::{Member, list_members, pack};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
@@ -100,15 +99,12 @@ impl<'p, 'a> Prober<'p, 'a> {
         let mut volatile_files = HashMap::new();
         for landscape in parts {
             let unmodified = prober.load(original.head, landscape.as_ref());
-            let is_volatile = unmodified.paths.iter().any(|path| {
-                let is_volatile = || {
-                    !is_documentation(path)
-                        && find_volatility(path, &original.head.read_lossy(path))
-                            != Volatility::None
-                };
-                *volatile_files.entry(path.clone()).or_insert_with(is_volatile)
-            });
-            if is_volatile {
+            // Sources share most of their files.
+            let is_volatile = |path: &String| {
+                let read = || find_volatility(original.head, path) != Volatility::None;
+                *volatile_files.entry(path.clone()).or_insert_with(read)
+            };
+            if unmodified.paths.iter().any(is_volatile) {
                 prober.find_volatile_fields(landscape.as_ref(), &unmodified);
             }
             prober.units.push(ProbeUnit { landscape, unmodified });
@@ -148,10 +144,7 @@ impl<'p, 'a> Prober<'p, 'a> {
             };
             if !outcome.is_different() && files.iter().any(is_read) {
                 let probed = self.load(tree.as_ref().unwrap_or(head), unit.landscape.as_ref());
-                let unit_outcome = self.compare(&unit.unmodified, &probed);
-                if rank(&unit_outcome) > rank(&outcome) {
-                    outcome = unit_outcome;
-                }
+                outcome = outcome.max(self.compare(&unit.unmodified, &probed));
             }
         }
         self.units = units;
@@ -160,13 +153,6 @@ impl<'p, 'a> Prober<'p, 'a> {
             self.cache.inventories = inventories;
         }
         outcome
-    }
-
-    /// Returns the numbers of the markers in `files` that reach a Gardener object.
-    pub(crate) fn trace(&mut self, files: &[ProbedFile<'_>], trace: Trace) -> HashSet<usize> {
-        self.monitor.start_trace(trace);
-        self.probe(files);
-        self.monitor.finish_trace()
     }
 
     fn find_changed_fields(
@@ -243,21 +229,18 @@ impl<'p, 'a> Prober<'p, 'a> {
         let second = self.load(self.original.head, landscape);
         self.cache.outputs = outputs;
         for (first, second) in first.manifests.iter().zip(&second.manifests) {
-            if first != second {
-                let [first, second] =
-                    [first, second].map(|file| parse_objects(self.sources.get(*file).text()));
-                self.monitor.filter.volatile.learn(&first, &second);
-            }
+            let [first, second] = [first, second].map(|file| self.sources.get(*file).text());
+            self.monitor.filter.volatile.learn(first, second);
         }
     }
 
     fn compare(&mut self, unmodified: &UnitContents, probed: &UnitContents) -> Outcome {
-        match (self.monitor.take_end(), self.monitor.is_tracing()) {
-            (Some(EarlyEnd::Difference), _) => {
+        match self.monitor.take_end() {
+            Some(EarlyEnd::Difference) => {
                 return Outcome::Different(self.find_changed_fields(unmodified, probed));
             }
-            (Some(EarlyEnd::Limit), _) | (None, true) => return Outcome::Undetermined,
-            (None, false) => {}
+            Some(EarlyEnd::Limit) => return Outcome::Undetermined,
+            None => {}
         }
         if probed.errors.len() > unmodified.errors.len() {
             return if probed.errors.iter().any(RenderError::is_defect) {
@@ -283,15 +266,5 @@ impl<'p, 'a> Prober<'p, 'a> {
         }
         self.is_reformatted |= code(&removed) != code(&added);
         Outcome::Same
-    }
-}
-
-/// Of the outcomes for several sources, the highest counts.
-fn rank(outcome: &Outcome) -> u8 {
-    match outcome {
-        Outcome::Same => 0,
-        Outcome::Undetermined => 1,
-        Outcome::Broken => 2,
-        Outcome::Different(_) => 3,
     }
 }

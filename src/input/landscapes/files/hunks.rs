@@ -2,10 +2,8 @@
 
 use std::ops::Range;
 
-use similar::ChangeTag;
-
 use crate::analysis::messages::join_truncated;
-use crate::base::line_diff::diff_lines;
+use crate::base::line_diff::{Hunk, list_hunks};
 
 /// Starts the code of a ytt template, which YAML takes for a comment.
 pub(crate) const YTT_CODE: &str = "#@";
@@ -38,13 +36,6 @@ impl CodeLines {
         let lines = self.code.iter().map(String::as_str);
         lines.filter(|line| !line.is_empty())
     }
-}
-
-/// Lines that were replaced, as indices into both revisions.
-#[derive(Clone, Debug)]
-pub(crate) struct Hunk {
-    pub old: Range<usize>,
-    pub new: Range<usize>,
 }
 
 /// Other text for some lines of the newer revision.
@@ -104,23 +95,7 @@ impl TextChange {
 fn find_hunks(old: &CodeLines, new: &CodeLines) -> Vec<Hunk> {
     let old_code: Vec<&str> = old.significant().collect();
     let new_code: Vec<&str> = new.significant().collect();
-    let mut hunks: Vec<Hunk> = Vec::new();
-    let mut old_end = 0;
-    let mut new_end = 0;
-    for (tag, _) in diff_lines(&old_code, &new_code) {
-        let old = old_end..old_end + usize::from(tag != ChangeTag::Insert);
-        let new = new_end..new_end + usize::from(tag != ChangeTag::Delete);
-        old_end = old.end;
-        new_end = new.end;
-        match hunks.last_mut() {
-            _ if tag == ChangeTag::Equal => {}
-            Some(last) if last.old.end == old.start && last.new.end == new.start => {
-                last.old.end = old.end;
-                last.new.end = new.end;
-            }
-            _ => hunks.push(Hunk { old, new }),
-        }
-    }
+    let mut hunks = list_hunks(&old_code, &new_code);
     let old_indices: Vec<usize> = old.indices(0..old.raw.len()).collect();
     let new_indices: Vec<usize> = new.indices(0..new.raw.len()).collect();
     for hunk in &mut hunks {

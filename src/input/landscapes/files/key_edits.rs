@@ -41,8 +41,6 @@ pub(crate) struct KeyEdit {
 pub(crate) struct NodeContext {
     /// The nearest key above it.
     key: String,
-    /// Whether it is inside a string.
-    is_embedded: bool,
     /// For a field of a JSON patch operation, whether that sets a value.
     operation: Option<bool>,
 }
@@ -54,7 +52,6 @@ pub(crate) struct Leaf<'n> {
     pub key: String,
     pub value: Value,
     pub role: LeafRole,
-    pub is_embedded: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,11 +65,10 @@ pub(crate) enum LeafRole {
 
 impl NodeContext {
     /// Returns the context of the children of `node`, which is in this one.
-    fn enter(&self, node: &DataNode, is_root: bool) -> Self {
+    fn enter(&self, node: &DataNode) -> Self {
         let operation = node.get("op").and_then(DataNode::leaf_value);
         Self {
             key: node.name().unwrap_or(&self.key).to_owned(),
-            is_embedded: self.is_embedded || !is_root && node.text().is_some(),
             operation: operation.map(|name| name == "add" || name == "replace"),
         }
     }
@@ -87,7 +83,7 @@ impl NodeContext {
             if node.text().is_some_and(is_skipped) {
                 return Vec::new();
             }
-            let inner = self.enter(node, false);
+            let inner = self.enter(node);
             let leaves =
                 node.children.iter().flat_map(|child| inner.list_leaves(child, is_skipped));
             return leaves.collect();
@@ -98,7 +94,7 @@ impl NodeContext {
             _ => LeafRole::Value,
         };
         let key = node.name().filter(|key| !key.is_empty()).unwrap_or(&self.key).to_owned();
-        vec![Leaf { node, key, value, role, is_embedded: self.is_embedded }]
+        vec![Leaf { node, key, value, role }]
     }
 }
 
@@ -136,7 +132,7 @@ impl DataChange {
         let (old, new) =
             parsed.unwrap_or_else(|| (DataNode::split_lines(old), DataNode::split_lines(new)));
         let mut edits = Vec::new();
-        compare_children(&old, &new, &NodeContext::default().enter(&new, true), &mut edits);
+        compare_children(&old, &new, &NodeContext::default(), &mut edits);
         let (old_metadata, new_metadata) = (list_sops_metadata(&old), list_sops_metadata(&new));
         edits.retain(|edit| {
             edit.old.iter().all(|node| !old_metadata.contains(&node.id))
@@ -228,7 +224,7 @@ fn compare_children(
         match partner.map(|index| &old.children[index]) {
             Some(before) if before.digest == child.digest => {}
             Some(before) if is_comparable(before, child) => {
-                compare_children(before, child, &context.enter(child, false), edits);
+                compare_children(before, child, &context.enter(child), edits);
             }
             Some(before) => {
                 let undo = NodePatch::Replace(child.id, before.clone());

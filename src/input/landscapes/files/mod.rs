@@ -15,3 +15,4 @@ pub(super) mod outline;
 pub(super) mod scalars;
 pub(super) mod syntax;
 pub(super) mod value_lines;
+pub(super) mod volatility;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::analysis::probes::outcome::{ChangedFields, Field};
+use crate::analysis::probes::outcome::ChangedFields;
 
 /// How often each scalar occurs, by value and key.
 #[derive(Default)]
@@ -13,12 +13,17 @@ pub(crate) struct Scalars(BTreeMap<String, BTreeMap<String, usize>>);
 impl Scalars {
     /// Returns the values that the objects have lost, and not only moved.
     pub(crate) fn find_lost(changed: &ChangedFields) -> Self {
-        let count = |fields: &[Field]| {
-            let mut scalars = Self::default();
-            fields.iter().for_each(|field| scalars.add_text(field.key(), field.text.clone()));
-            scalars
-        };
-        count(&changed.removed).without(&count(&changed.added))
+        let mut counts: BTreeMap<_, isize> = BTreeMap::new();
+        for (fields, sign) in [(&changed.removed, 1), (&changed.added, -1)] {
+            for field in fields {
+                *counts.entry((field.key(), &field.text)).or_default() += sign;
+            }
+        }
+        let mut lost = Self::default();
+        for ((key, text), count) in counts {
+            (0..count).for_each(|_| lost.add_text(key, text.clone()));
+        }
+        lost
     }
 
     pub(crate) fn add(&mut self, key: &str, value: &Value) {
@@ -31,19 +36,6 @@ impl Scalars {
 
     fn add_text(&mut self, key: &str, text: String) {
         *self.0.entry(text).or_default().entry(key.to_owned()).or_default() += 1;
-    }
-
-    /// Subtracts the occurrences in `other`.
-    fn without(mut self, other: &Self) -> Self {
-        self.0.retain(|value, keys| {
-            keys.retain(|key, count| {
-                let others = other.0.get(value).and_then(|keys| keys.get(key));
-                *count = count.saturating_sub(others.copied().unwrap_or_default());
-                *count > 0
-            });
-            !keys.is_empty()
-        });
-        self
     }
 
     pub(crate) fn has_text(&self, text: &str) -> bool {

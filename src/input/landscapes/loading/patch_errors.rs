@@ -1,7 +1,7 @@
 //! Finds the patch that an error of Kustomize is about. The error quotes a part of it, but names no file.
 
 use crate::analysis::embedded::string_field;
-use crate::analysis::probes::texts::{DataText, ParsedData};
+use crate::analysis::probes::texts::{DataText, ParsedData, parse_data};
 use crate::base::finding::Finding;
 use crate::base::model::spelling::near_miss;
 use crate::base::source::rendering::Rendering;
@@ -27,10 +27,8 @@ pub(super) fn report_patch_line(
     }
     let words: Vec<&str> =
         output.split_whitespace().map(|word| word.trim_matches(['"', '\'', ':', ';'])).collect();
-    let files: Vec<_> =
-        rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file)))).collect();
-    let texts: Vec<_> =
-        files.iter().flat_map(|(data, parsed)| parsed.list_texts(data, false)).collect();
+    let files = parse_data(&rendering.data, false, sources);
+    let texts: Vec<_> = files.iter().flat_map(ParsedData::list_texts).collect();
     let mut findings = Vec::new();
     for text in texts.iter().filter(|text| text.document.readable() && !text.is_values) {
         for operation in text.document.tree.items(text.root) {
@@ -100,7 +98,7 @@ fn format_id(text: &DataText<'_>) -> Option<String> {
 }
 
 fn find_field(text: &DataText<'_>, path: &[&str]) -> Option<NodeId> {
-    path.iter().try_fold(text.root, |node, key| Some(text.document.tree.get(node, key)?.value))
+    text.document.tree.follow(text.root, path)
 }
 
 fn read_field<'t>(text: &DataText<'t>, path: &[&str]) -> Option<&'t str> {

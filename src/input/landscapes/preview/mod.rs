@@ -2,18 +2,18 @@
 
 mod unrendered_users;
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::probes::volatility::find_volatility;
+use crate::analysis::probes::volatility::VolatileFields;
 use crate::base::model::object::GROUP;
 use crate::base::source::rendering::Volatility;
 use crate::base::source::{GapEffect, Source, Sources};
 use crate::host::{CliResult, Io};
 use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::content::is_documentation;
+use crate::input::landscapes::files::volatility::find_volatility;
 use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::loading::preview_monitor::{PreviewMonitor, RecordedJob};
@@ -106,6 +106,7 @@ fn split_at_wrappers(key: &str) -> Option<(&str, &str)> {
 }
 
 /// Everything in the repository that may read the files of an edit.
+#[derive(Default)]
 pub(crate) struct FileUsers {
     /// The landscapes before the edit, each with its name.
     pub landscapes: Vec<(Option<String>, RenderedLandscape)>,
@@ -180,11 +181,16 @@ pub(crate) struct LandscapePreview<'a> {
     outputs: RefCell<HashMap<OutputKey, Arc<str>>>,
     answers: Arc<RenderAnswers>,
     /// By the name of the landscape.
-    random: RefCell<HashMap<Option<String>, Arc<RandomManifests>>>,
+    random: RefCell<HashMap<Option<String>, Arc<RandomOutput>>>,
+    users: OnceCell<FileUsers>,
 }
 
-/// Two texts for each key.
-type RandomManifests = BTreeMap<String, [String; 2]>;
+/// What differs between two renders of an unedited landscape.
+#[derive(Default)]
+pub(crate) struct RandomOutput {
+    pub manifests: BTreeSet<String>,
+    pub fields: VolatileFields,
+}
 
 impl<'a> LandscapePreview<'a> {
     /// Opens the repository that `manifest` was read or rendered from.
@@ -206,6 +212,7 @@ impl<'a> LandscapePreview<'a> {
             outputs: RefCell::default(),
             answers: Arc::default(),
             random: RefCell::default(),
+            users: OnceCell::new(),
         })
     }
 
@@ -227,7 +234,7 @@ impl<'a> LandscapePreview<'a> {
         files: &[&Source],
         loaded: &[&Source],
         io: &Io<'_>,
-    ) -> CliResult<FileUsers> {
+    ) -> CliResult<()> {
         let inventory = self.scan(io);
         // With deployers, the output of one job can define another.
         if inventory.deployers.is_empty() {
@@ -236,12 +243,13 @@ impl<'a> LandscapePreview<'a> {
         }
         let mut users = self.render_users(&inventory, io)?;
         self.add_unrendered_users(&mut users, &inventory, loaded, io);
-        Ok(users)
+        self.users = users.into();
+        Ok(())
     }
 
-    /// Like [`Self::find_users`] for any file, but without those that no landscape renders.
-    pub(crate) fn find_rendered_users(&self, io: &Io<'_>) -> CliResult<FileUsers> {
-        self.render_users(&self.scan(io), io)
+    /// Returns the result of [`Self::find_users`], or else the landscapes that can be rendered.
+    pub(crate) fn users(&self, io: &Io<'_>) -> &FileUsers {
+        self.users.get_or_init(|| self.render_users(&self.scan(io), io).unwrap_or_default())
     }
 
     fn scan(&self, io: &Io<'_>) -> SourceInventory {
@@ -256,11 +264,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     fn render_users(&self, inventory: &SourceInventory, io: &Io<'_>) -> CliResult<FileUsers> {
-        let mut users = FileUsers {
-            landscapes: Vec::new(),
-            unrendered: HashMap::new(),
-            filter: ObjectFilter::new(inventory),
-        };
+        let mut users = FileUsers { filter: ObjectFilter::new(inventory), ..FileUsers::default() };
         let names = if self.reader.renders() { self.names(io)? } else { Vec::new() };
         for name in names {
             match self.render_tree(name.as_deref(), &self.tree, io) {
@@ -324,30 +328,24 @@ impl<'a> LandscapePreview<'a> {
         result.map(|()| landscape)
     }
 
-    /// Returns the manifests that differ between two renders of an unedited landscape, with both texts.
-    pub(crate) fn list_random(&self, name: Option<&str>, io: &Io<'_>) -> Arc<RandomManifests> {
-        let key = name.map(str::to_owned);
-        if let Some(known) = self.random.borrow().get(&key) {
-            return Arc::clone(known);
-        }
-        let mut random = RandomManifests::new();
-        let first = self.render(name, std::iter::empty(), io).unwrap_or_default();
-        let is_volatile = |path: &String| {
-            !is_documentation(path)
-                && find_volatility(path, &self.tree.read_lossy(path)) != Volatility::None
-        };
-        if first.jobs.iter().flat_map(|job| &job.inputs).any(is_volatile) {
-            let outputs = self.outputs.take();
-            let second = self.render(name, std::iter::empty(), io).unwrap_or_default();
-            self.outputs.replace(outputs);
-            for (key, source) in first.manifests {
-                if source.text() != second.text(&key) {
-                    let texts = [source.text(), second.text(&key)].map(str::to_owned);
-                    random.insert(key, texts);
+    pub(crate) fn find_random_output(&self, name: Option<&str>, io: &Io<'_>) -> Arc<RandomOutput> {
+        let compare_renders = || {
+            let mut random = RandomOutput::default();
+            let first = self.render(name, std::iter::empty(), io).unwrap_or_default();
+            let mut inputs = first.jobs.iter().flat_map(|job| &job.inputs);
+            if inputs.any(|path| find_volatility(&self.tree, path) != Volatility::None) {
+                let outputs = self.outputs.take();
+                let second = self.render(name, std::iter::empty(), io).unwrap_or_default();
+                self.outputs.replace(outputs);
+                for (key, source) in first.manifests {
+                    random.fields.learn(source.text(), second.text(&key));
+                    random.manifests.extend((source.text() != second.text(&key)).then_some(key));
                 }
             }
-        }
-        Arc::clone(self.random.borrow_mut().entry(key).or_insert(Arc::new(random)))
+            Arc::new(random)
+        };
+        let mut known = self.random.borrow_mut();
+        Arc::clone(known.entry(name.map(str::to_owned)).or_insert_with(compare_renders))
     }
 
     /// A landscape that fails has no manifests, but lists the files that it has read.
@@ -413,11 +411,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Returns a user of `file` on which the effect of an edit is unknown.
-    pub(crate) fn find_unrendered_user<'u>(
-        &self,
-        users: &'u FileUsers,
-        file: &Source,
-    ) -> Option<&'u UnrenderedUser> {
-        users.unrendered.get(&self.real_path(file)?)
+    pub(crate) fn find_unrendered_user(&self, file: &Source) -> Option<&UnrenderedUser> {
+        self.users.get()?.unrendered.get(&self.real_path(file)?)
     }
 }

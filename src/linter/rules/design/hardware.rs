@@ -75,7 +75,7 @@ impl MachineEntry<'_, '_> {
     fn locate(&self, path: &[&str]) -> Span {
         let tree = &self.view.item.document.tree;
         let span = self.machine_type.node.and_then(|entry| {
-            let node = path.iter().try_fold(entry, |map, key| Some(tree.get(map, key)?.value))?;
+            let node = tree.follow(entry, path)?;
             Some(tree.span(node))
                 .filter(|span| tree.span(entry).range().contains(&span.range().start))
         });

@@ -20,7 +20,7 @@ pub(super) fn select_values(mut leaves: Vec<Leaf<'_>>) -> Vec<Leaf<'_>> {
     leaves
 }
 
-fn has_variable(leaf: &Leaf<'_>) -> bool {
+pub(super) fn has_variable(leaf: &Leaf<'_>) -> bool {
     leaf.value.as_str().is_some_and(|text| text.contains("${"))
 }
 

@@ -121,7 +121,8 @@ fn list_edits(inputs: &[EditedInput]) -> Vec<Edit<'_>> {
 impl<'p> EditAnalysis<'p, '_> {
     fn run<'i>(&mut self, all: &[Edit<'i>]) -> ClassifiedEdits<'i> {
         let mut edits = ClassifiedEdits::default();
-        let remaining = self.trace_edits(all.to_vec(), &mut edits.confirmed);
+        let mut remaining = all.to_vec();
+        edits.confirmed = self.take_traced(&mut remaining);
         for same_input in remaining.chunk_by(|first, second| first.input == second.input) {
             let same_input = self.classify_in_bulk(same_input.to_vec(), &mut edits);
             self.classify(same_input, &mut edits);

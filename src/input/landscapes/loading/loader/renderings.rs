@@ -131,7 +131,7 @@ impl ManifestLoader<'_> {
         }
     }
 
-    fn find_loaded(&self, path: &str) -> Option<FileId> {
+    pub(crate) fn find_loaded(&self, path: &str) -> Option<FileId> {
         let read = self.cache.files.get(&(true, path.to_owned()))?.as_ref().ok()?;
         read.fault.is_none().then_some(read.file)
     }

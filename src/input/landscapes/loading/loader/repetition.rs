@@ -7,11 +7,10 @@ use std::fmt;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
-use crate::analysis::probes::volatility::find_volatility;
 use crate::base::source::rendering::{RenderFailure, Rerender, Volatility};
 use crate::base::source::{FileId, Sources};
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::is_documentation;
+use crate::input::landscapes::files::volatility::find_volatility;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::LoaderSnapshot;
 use crate::input::landscapes::loading::loader::cache::trail::{JobFocus, JobId, WalkTrail};
@@ -113,7 +112,6 @@ impl Rerender for AssertUnwindSafe<RepeatableJob> {
     fn find_volatility(&self) -> Volatility {
         let charts = self.job.iter().filter(|job| job.renderer == Renderer::Helm);
         let paths = charts.flat_map(|job| &job.inputs).map(|input| &input.path);
-        let read = |path: &String| find_volatility(path, &self.loader.head.read_lossy(path));
-        paths.filter(|path| !is_documentation(path)).map(read).max().unwrap_or_default()
+        paths.map(|path| find_volatility(&self.loader.head, path)).max().unwrap_or_default()
     }
 }

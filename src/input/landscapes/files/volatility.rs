@@ -1,0 +1,41 @@
+//! Recognizes the templates whose output can vary from run to run.
+
+use super::content::is_documentation;
+use crate::base::source::rendering::Volatility;
+use crate::input::repository::FileTree;
+
+/// The prefixes of the Helm functions whose result is random.
+const RANDOM_FUNCTIONS: [&str; 10] = [
+    "rand",
+    "uuidv4",
+    "genCA",
+    "genPrivateKey",
+    "genSelfSignedCert",
+    "genSignedCert",
+    "htpasswd",
+    "bcrypt",
+    "encryptAES",
+    "shuffle",
+];
+
+/// Reads whether a second render is worth its time. Only that render shows which fields vary.
+pub(crate) fn find_volatility(tree: &FileTree, path: &str) -> Volatility {
+    // An archive counts without a look, since that only costs one more render.
+    if path.ends_with(".tgz") {
+        return Volatility::Random;
+    } else if is_documentation(path) {
+        return Volatility::None;
+    }
+    let mut volatility = Volatility::None;
+    for rest in tree.read_lossy(path).split("{{").skip(1) {
+        let action = rest.split("}}").next().unwrap_or_default();
+        for word in action.split(|letter: char| !letter.is_alphanumeric() && letter != '.') {
+            if word == "now" {
+                return Volatility::Clock;
+            } else if RANDOM_FUNCTIONS.iter().any(|name| word.starts_with(name)) {
+                volatility = Volatility::Random;
+            }
+        }
+    }
+    volatility
+}
