@@ -2,9 +2,8 @@
 
 use std::collections::HashMap;
 
-use super::layout::SourceLayout;
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeKind, Style};
+use crate::base::yaml;
 
 /// How a comment starts that is about the whole file.
 const FILE_DIRECTIVES: [&str; 5] =
@@ -32,17 +31,10 @@ pub(super) fn list_comments(text: &str) -> Vec<Span> {
     let documents = yaml::read(text);
     let mut spans: Vec<Span> =
         yaml::all_comments(text, &documents).iter().map(|comment| comment.span).collect();
-    for document in &documents {
-        let layout = SourceLayout::new(text, &document.tree, document.json);
-        for node in layout.tree.ids() {
-            let NodeKind::Scalar { style: Style::Literal, .. } = layout.tree.node(node).kind else {
-                continue;
-            };
-            let block = layout.block_scalar_content(node);
-            let content = text.get(block.range()).unwrap_or_default();
-            for yaml::Comment { span, .. } in yaml::all_comments(content, &yaml::read(content)) {
-                spans.push(Span { start: span.start + block.start, end: span.end + block.start });
-            }
+    for block in documents.iter().flat_map(|document| document.tree.list_blocks()) {
+        let content = &text[block.range()];
+        for yaml::Comment { span, .. } in yaml::all_comments(content, &yaml::read(content)) {
+            spans.push(Span { start: span.start + block.start, end: span.end + block.start });
         }
     }
     spans.sort_unstable();

@@ -4,13 +4,14 @@
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry, block_list};
-use super::layout::{LINE_BREAKS, SourceLayout};
+use super::layout::SourceLayout;
 use super::object::ObjectEditor;
 use super::patch::apply_edits;
 use super::scalar::quote_like;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
+use crate::base::text::LINE_BREAKS;
 use crate::base::yaml::{self, NodeId, NodeKind};
 
 /// A list item to copy, with its modifications.

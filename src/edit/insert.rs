@@ -3,8 +3,9 @@
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry};
-use super::layout::{LINE_BREAKS, SourceLayout, format_line_break, next_line, strip_newline};
+use super::layout::{SourceLayout, format_line_break, strip_newline};
 use crate::base::finding::Edit;
+use crate::base::text::{LINE_BREAKS, next_line};
 use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 impl SourceLayout<'_> {

@@ -4,11 +4,12 @@
 use std::ops::Range;
 
 use super::fragment::{Fragment, FragmentEntry};
-use super::layout::{LINE_BREAKS, SourceLayout, format_line_break};
+use super::layout::{SourceLayout, format_line_break};
 use super::object::ObjectEditor;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
+use crate::base::text::LINE_BREAKS;
 use crate::base::yaml::NodeId;
 
 /// One list item that replaces several.

@@ -4,19 +4,8 @@ use super::scalar::quote_like;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
+use crate::base::text::{LINE_BREAKS, detect_newline, next_line};
 use crate::base::yaml::{self, NodeId, NodeKind, Tree, YamlDocument};
-
-/// YAML accepts LF, CRLF and CR line endings.
-pub(super) const LINE_BREAKS: [char; 2] = ['\n', '\r'];
-
-/// Returns the first line ending in `text`, or LF if there is none.
-pub(crate) fn detect_newline(text: &str) -> &'static str {
-    match memchr::memchr2(b'\n', b'\r', text.as_bytes()).map(|offset| &text[offset..]) {
-        Some(rest) if rest.starts_with("\r\n") => "\r\n",
-        Some(rest) if rest.starts_with('\r') => "\r",
-        _ => "\n",
-    }
-}
 
 pub(super) fn to_lf(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
@@ -31,13 +20,6 @@ pub(super) fn format_line_break(column: usize) -> String {
 pub(super) fn strip_newline(text: &str) -> &str {
     let text = text.trim_suffix('\n');
     text.trim_suffix('\r')
-}
-
-/// Returns the start of the line after `offset`, or the end of the text.
-pub(super) fn next_line(text: &str, offset: usize) -> usize {
-    let rest = text.get(offset..).unwrap_or_default();
-    rest.find(LINE_BREAKS)
-        .map_or(text.len(), |end| offset + end + detect_newline(&rest[end..]).len())
 }
 
 /// A parsed document with its source text and style.
@@ -85,18 +67,6 @@ impl<'a> SourceLayout<'a> {
             })
             .unwrap_or(0);
         Self { dash_indent: dash, ..self }
-    }
-
-    /// Returns the lines of a block scalar, without its header.
-    pub(super) fn block_scalar_content(&self, node: NodeId) -> Span {
-        let start = self.content_start(node);
-        let end = self.end(node);
-        let start = if self.slice(start, end).starts_with('|') {
-            next_line(self.text, start)
-        } else {
-            self.line_start(start)
-        };
-        Span::new(start.min(end), self.after_line(self.slice(0, end).trim_end().len()))
     }
 
     /// Returns an entry of a map, unless it is missing or inherited through a merge key.

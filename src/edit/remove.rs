@@ -1,11 +1,12 @@
 //! Removes list items and map entries.
 
 use super::comments::is_file_comment;
-use super::layout::{LINE_BREAKS, SourceLayout, next_line, strip_newline};
+use super::layout::{SourceLayout, strip_newline};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::Span;
+use crate::base::text::{LINE_BREAKS, next_line};
 use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 /// Removes a list item, given the spans of all items. Declines for the only item, for unusual

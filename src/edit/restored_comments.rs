@@ -6,8 +6,8 @@ use serde_json::Value;
 use similar::ChangeTag;
 
 use super::comments::{is_file_comment, list_comments};
-use super::layout::{LINE_BREAKS, detect_newline};
 use crate::base::line_diff::diff_lines;
+use crate::base::text::{LINE_BREAKS, detect_newline};
 use crate::base::yaml;
 
 /// Which of the dropped comments are written back.
@@ -107,24 +107,6 @@ fn measure_indentation(line: &str) -> usize {
 /// Reads a file without its comments, including those of the YAML in its strings.
 fn read_data(text: &str) -> Vec<Option<Value>> {
     let masked = yaml::mask_expressions(text);
-    yaml::read(&masked).iter().map(|document| document.to_json().map(parse_strings)).collect()
-}
-
-fn parse_strings(value: Value) -> Value {
-    match value {
-        Value::String(text) if text.contains('\n') => {
-            let documents = yaml::read(&text);
-            let data: Option<Vec<_>> = documents.iter().map(yaml::YamlDocument::to_json).collect();
-            let is_structured = |value: &Value| value.is_object() || value.is_array();
-            match data {
-                Some(data) if data.iter().all(is_structured) => data.into(),
-                _ => text.as_str().into(),
-            }
-        }
-        Value::Array(items) => items.into_iter().map(parse_strings).collect(),
-        Value::Object(fields) => {
-            fields.into_iter().map(|(key, field)| (key, parse_strings(field))).collect()
-        }
-        scalar => scalar,
-    }
+    let documents = yaml::read(&masked);
+    documents.iter().map(|document| Some(yaml::parse_strings(document.to_json()?, 1))).collect()
 }

@@ -3,8 +3,9 @@
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::insert::string_entries;
-use super::layout::{LINE_BREAKS, SourceLayout, format_line_break, next_line};
+use super::layout::{SourceLayout, format_line_break};
 use crate::base::finding::Edit;
+use crate::base::text::{LINE_BREAKS, next_line};
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 fn is_scalar(tree: &Tree<'_>, node: NodeId) -> bool {

@@ -3,8 +3,9 @@
 use serde_json::Value as Json;
 
 use super::fragment::Fragment;
-use super::layout::{LINE_BREAKS, SourceLayout, format_line_break, strip_newline, to_lf};
+use super::layout::{SourceLayout, format_line_break, strip_newline, to_lf};
 use crate::base::finding::Edit;
+use crate::base::text::LINE_BREAKS;
 use crate::base::yaml::{NodeId, NodeKind};
 
 /// The comments of one item of a flow list.

@@ -52,14 +52,9 @@ fn list_gardener_objects(rendering: &Rendering, sources: &Sources) -> Vec<[Strin
         let read = |pointer| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
         let (group, version) = read("/apiVersion").split_once('/').unwrap_or_default();
         if ObjectKind::from_name(read("/kind")).is_some() {
-            let values = [
-                read("/kind"),
-                read("/metadata/name"),
-                group,
-                version,
-                read("/metadata/namespace"),
-            ];
-            objects.push(values.map(str::to_owned));
+            let [kind, name, namespace] =
+                ["/kind", "/metadata/name", "/metadata/namespace"].map(read);
+            objects.push([kind, name, group, version, namespace].map(str::to_owned));
         }
     }
     objects

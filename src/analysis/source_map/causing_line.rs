@@ -1,7 +1,7 @@
 //! Finds the changed line that causes a finding at a line which did not change.
 
 use super::SourceMap;
-use super::rendered_value::object_field;
+use crate::analysis::probes::markers::identify_object;
 use crate::base::finding::Finding;
 use crate::base::source::{FileChange, FileId, Place};
 
@@ -38,11 +38,9 @@ impl SourceMap<'_> {
             if !source.name().ends_with(name) || !inputs.contains(&finding.place.file) {
                 return None;
             }
-            let documents = self.files.documents(file);
-            let tree = &documents.first()?.tree;
-            let namespace = object_field(tree, tree.root()?, "namespace");
-            if object_field(tree, tree.root()?, "name") != Some(name)
-                || namespace != finding.subject.namespace.as_deref()
+            let [_, namespace, found] = identify_object(&self.files.documents(file).first()?.tree)?;
+            if found != name
+                || namespace != finding.subject.namespace.as_deref().unwrap_or_default()
             {
                 return None;
             }

@@ -7,7 +7,7 @@ use super::changed_lines::ChangedLines;
 use super::rendered_value::{RenderedValue, Word, find_identity};
 use crate::analysis::embedded::string_field;
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
 
 /// With more candidates than this, only those near a matching name are rated.
 const MAX_CANDIDATES: usize = 128;
@@ -210,8 +210,8 @@ impl IndexBuilder<'_> {
 
     fn add_document(&mut self, tree: &Tree<'_>, root: NodeId) {
         let metadata = tree.get(root, "metadata");
-        let name = metadata.and_then(|metadata| tree.get(metadata.value, "name"));
-        let name = name.and_then(|name| self.read_label(tree, name.value));
+        let name =
+            tree.follow(root, &["metadata", "name"]).and_then(|name| self.read_label(tree, name));
         let kind = string_field(tree, root, "kind").filter(|kind| {
             metadata.is_some() && !CARRIER_KINDS.contains(kind) && !kind.ends_with("List")
         });
@@ -297,15 +297,21 @@ impl IndexBuilder<'_> {
                     self.within(kind, name, |builder| builder.add_node(tree, item));
                 }
             }
-            NodeKind::Scalar { style, .. } => {
+            NodeKind::Scalar { .. } => {
                 self.add_scalar(tree, node, false);
                 if self.key == Some(Word::new("literals"))
                     && let Some((_, value)) = tree.key(node).split_once('=')
                 {
                     self.add_ending(tree, node, value, false);
                 }
-                if style == Style::Literal && self.nesting < MAX_NESTING {
-                    self.add_block(self.locate(tree, node));
+                // It may have YAML, such as an inline patch.
+                if let Some(block) = tree.find_block(node).filter(|_| self.nesting < MAX_NESTING) {
+                    self.nesting += 1;
+                    self.add_documents(Span {
+                        start: block.start + self.offset,
+                        end: block.end + self.offset,
+                    });
+                    self.nesting -= 1;
                 }
             }
             NodeKind::Alias(_) => {}
@@ -318,20 +324,6 @@ impl IndexBuilder<'_> {
         if let Some(offset) = self.text.get(span.clone()).and_then(|text| text.rfind(ending)) {
             let start = span.start + offset;
             self.push_scalar(Span::new(start, start + ending.len()), Word::new(ending), is_key);
-        }
-    }
-
-    /// Adds the YAML in a block scalar, such as an inline patch.
-    fn add_block(&mut self, block: Span) {
-        let Range { start, end } = block.range();
-        let content = match self.text.get(start..end).unwrap_or_default() {
-            text if text.starts_with('|') => text.find('\n').map(|header| start + header + 1),
-            _ => self.text.get(..start).and_then(|text| Some(text.rfind('\n')? + 1)),
-        };
-        if let Some(start) = content {
-            self.nesting += 1;
-            self.add_documents(Span::new(start, end));
-            self.nesting -= 1;
         }
     }
 

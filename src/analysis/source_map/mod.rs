@@ -39,7 +39,7 @@ pub(crate) use changed_lines::compare_sources;
 use files::FileCache;
 pub(crate) use guesses::{EditedInputs, Guess};
 use origins::{OriginSearch, start_of};
-pub(crate) use rendered_value::RenderedValue;
+pub(crate) use rendered_value::{RenderedValue, find_identity};
 use rendered_value::{find_scalar_value, list_enclosures};
 pub(crate) use source_fixes::SourceFix;
 use value_edits::{EditedValue, Extent};

@@ -69,7 +69,7 @@ impl SourceMap<'_> {
     /// its origin if a change shows it at an edit instead, and the manifest that its object is built from.
     pub(crate) fn list_origins(&self, finding: &Finding) -> Vec<Place> {
         let mut origins = Vec::from_iter(self.find_origin(finding).map(|origin| origin.place));
-        origins.extend(self.find_confirmed_origin(finding));
+        origins.extend(self.find_certain_origin(finding));
         origins.extend(self.find_base(finding));
         origins
     }
@@ -134,10 +134,6 @@ impl SourceMap<'_> {
     /// Returns the line of the values or patch that a finding in rendered text certainly comes from.
     pub(crate) fn find_certain_origin(&self, finding: &Finding) -> Option<Place> {
         self.sources.get(finding.place.file).rendered_from()?;
-        self.find_confirmed_origin(finding)
-    }
-
-    fn find_confirmed_origin(&self, finding: &Finding) -> Option<Place> {
         let origin =
             self.ask_origin(finding.place, self.name_key(finding), Effort::for_rule(finding));
         origin.filter(|origin| !origin.is_guess).map(|origin| origin.place)

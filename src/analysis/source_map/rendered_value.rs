@@ -157,13 +157,8 @@ pub(super) fn find_scalar_value(tree: &Tree<'_>, place: Place) -> Option<Place> 
 }
 
 /// Returns the name or version of a list item.
-pub(super) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
+pub(crate) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
     let entry = tree.get(item, "name").or_else(|| tree.get(item, "version"))?;
     let is_scalar = !tree.is_collection(entry.value) && !tree.span(entry.value).is_empty();
     is_scalar.then_some(entry.value)
-}
-
-/// Returns a field of an object's `metadata`.
-pub(super) fn object_field<'t>(tree: &'t Tree<'_>, object: NodeId, key: &str) -> Option<&'t str> {
-    Some(tree.key(tree.follow(object, &["metadata", key])?))
 }

@@ -44,13 +44,8 @@ pub(super) struct FindingOrigin {
     pub is_guess: bool,
 }
 
-/// What the renders have shown about some guesses.
-enum Trial {
-    Confirmed(Place),
-    /// Lists those that were tested.
-    Refuted(Vec<Place>),
-    Undetermined,
-}
+/// The guess that a render confirms, or else those that it refutes.
+type Trial = Result<Place, Vec<Place>>;
 
 impl<'s> SourceMap<'s> {
     /// Tests in one render the keys and the templates that spell out what the `findings` mark. If
@@ -131,9 +126,8 @@ impl<'s> SourceMap<'s> {
                     for guesses in groups.iter().filter(|guesses| !guesses.is_empty()) {
                         match self.try_guesses(Place { span: value.span, ..place }, guesses, effort)
                         {
-                            Trial::Confirmed(origin) => return Some(origin),
-                            Trial::Refuted(tested) => refuted.extend(tested),
-                            Trial::Undetermined => {}
+                            Ok(origin) => return Some(origin),
+                            Err(tested) => refuted.extend(tested),
                         }
                     }
                 }
@@ -161,10 +155,7 @@ impl<'s> SourceMap<'s> {
             Some(tree.span(*tree.locate(place.span.start)?.keys.last()?))
         })?;
         let key = Place { span, ..place };
-        match self.try_guesses(key, &self.list_literals(key), effort) {
-            Trial::Confirmed(origin) => Some(origin),
-            Trial::Refuted(_) | Trial::Undetermined => None,
-        }
+        self.try_guesses(key, &self.list_literals(key), effort).ok()
     }
 
     /// Returns the expression that a template prints after the key of the value at `place`.
@@ -195,18 +186,18 @@ impl<'s> SourceMap<'s> {
     /// Tries all `guesses` together, and the first alone if that breaks the render.
     fn try_guesses(&self, place: Place, guesses: &[Place], effort: Effort) -> Trial {
         let Some(probes) = self.sources.probes.as_deref().filter(|_| !guesses.is_empty()) else {
-            return Trial::Undetermined;
+            return Err(Vec::new());
         };
         let read = |marked: &'s MarkedOutput| {
             let arrivals =
                 self.read_marked(place, marked, |probe| probe.list_arrivals(place.span))?;
             let is_tested = |guess: &Place| marked.places.contains(guess);
-            Some(match guesses.iter().find(|guess| arrivals.contains(guess)) {
-                Some(origin) => Trial::Confirmed(*origin),
-                None => Trial::Refuted(guesses.iter().copied().filter(is_tested).collect()),
-            })
+            let origin = guesses.iter().copied().find(|guess| arrivals.contains(guess));
+            Some(
+                origin.ok_or_else(|| guesses.iter().copied().filter(is_tested).collect::<Vec<_>>()),
+            )
         };
-        let mut result = Trial::Undetermined;
+        let mut result = Err(Vec::new());
         for (position, _) in self.sources.list_renderings(place.file) {
             let renders = &probes.marked[position];
             let render = |guesses: &[Place]| self.run_trial(position, guesses).and_then(read);
@@ -217,14 +208,14 @@ impl<'s> SourceMap<'s> {
             let is_tried = trial.is_some();
             trial = trial.or_else(|| renders.strings.get().and_then(read));
             let is_open = match &trial {
-                Some(Trial::Refuted(tested)) => !is_tried && tested.len() < guesses.len(),
+                Some(Err(tested)) => !is_tried && tested.len() < guesses.len(),
                 other => other.is_none(),
             };
             if is_open && effort == Effort::Trials {
                 trial = render(guesses).or_else(|| render(&guesses[..1])).or(trial);
             }
             result = trial.unwrap_or(result);
-            if matches!(result, Trial::Confirmed(_)) {
+            if result.is_ok() {
                 break;
             }
         }

@@ -2,7 +2,7 @@
 //!
 //! A line diff cannot tell which list item an added line belongs to, so this compares the trees.
 
-use super::rendered_value::{find_identity, object_field};
+use super::rendered_value::find_identity;
 use crate::base::pairing::{PairedMember, number_repeats, pair_by_key};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
@@ -101,14 +101,14 @@ fn identify_items<'t>(tree: &'t Tree<'t>, items: &[NodeId]) -> Vec<(Identity<'t>
 }
 
 fn name_item<'t>(tree: &'t Tree<'t>, item: NodeId) -> [&'t str; 3] {
-    let field = |key: &str| tree.get(item, key).map_or("", |entry| tree.key(entry.value));
-    if let Some(name) = object_field(tree, item, "name") {
-        let namespace = object_field(tree, item, "namespace");
-        return [field("kind"), namespace.unwrap_or_default(), name];
+    let field = |keys: &[&str]| tree.follow(item, keys).map_or("", |node| tree.key(node));
+    let name = field(&["metadata", "name"]);
+    if !name.is_empty() {
+        return [field(&["kind"]), field(&["metadata", "namespace"]), name];
     }
     // Provider images are listed once for each architecture.
     let name = tree.key(find_identity(tree, item).unwrap_or(item));
-    [name, field("architecture"), field("key")]
+    [name, field(&["architecture"]), field(&["key"])]
 }
 
 struct TreeComparer<'t, 'e> {

@@ -1,32 +1,60 @@
-//! Reads the YAML inside literal block scalars, at its positions in the file.
+//! Reads the YAML inside strings. That of a literal block scalar keeps its positions in the file.
 
-use super::{NodeKind, Style, read};
+use serde_json::Value;
+
+use super::{NodeId, NodeKind, Style, Tree, YamlDocument, read};
+use crate::base::text::{LINE_BREAKS, Span, next_line};
 
 const SEPARATOR: &[u8] = b"---";
-const LINE_ENDS: [char; 2] = ['\n', '\r'];
+
+impl Tree<'_> {
+    /// Returns the lines of a literal block scalar, without its header.
+    pub(crate) fn find_block(&self, node: NodeId) -> Option<Span> {
+        let NodeKind::Scalar { style: Style::Literal, .. } = self.node(node).kind else {
+            return None;
+        };
+        let block = self.span(node).range();
+        Some(Span::new(next_line(self.text(), block.start), next_line(self.text(), block.end)))
+    }
+
+    pub(crate) fn list_blocks(&self) -> impl Iterator<Item = Span> {
+        self.ids().filter_map(|node| self.find_block(node))
+    }
+}
 
 /// Returns a text with the offsets and lines of `text`, in which each literal block scalar is a
 /// document, and everything else is blank.
 pub(crate) fn isolate_blocks(text: &str) -> String {
     let blank = |byte: u8| if matches!(byte, b'\n' | b'\r') { byte } else { b' ' };
     let mut isolated: Vec<u8> = text.bytes().map(blank).collect();
-    for document in read(text) {
-        let tree = &document.tree;
-        for node in tree.ids().map(|id| tree.node(id)) {
-            if !matches!(node.kind, NodeKind::Scalar { style: Style::Literal, .. }) {
-                continue;
-            }
-            let block = node.span.range();
-            let header = text[..block.start].rfind(LINE_ENDS).map_or(0, |end| end + 1);
-            let Some(length) = text[header..block.end].find(LINE_ENDS) else { continue };
-            let content = header + length..block.end;
-            if length >= SEPARATOR.len() {
-                isolated[header..][..SEPARATOR.len()].copy_from_slice(SEPARATOR);
-                isolated[content.clone()].copy_from_slice(text[content].as_bytes());
-            }
+    for block in read(text).iter().flat_map(|document| document.tree.list_blocks()) {
+        let before = text[..block.range().start].trim_end_matches(LINE_BREAKS);
+        let header = before.rfind(LINE_BREAKS).map_or(0, |end| end + 1);
+        if before.len() - header >= SEPARATOR.len() {
+            isolated[header..][..SEPARATOR.len()].copy_from_slice(SEPARATOR);
+            isolated[block.range()].copy_from_slice(text[block.range()].as_bytes());
         }
     }
     String::from_utf8(isolated).unwrap_or_default()
+}
+
+/// Replaces each string that has YAML with its documents, up to `depth` levels of strings.
+pub(crate) fn parse_strings(value: Value, depth: usize) -> Value {
+    match value {
+        Value::String(text) if depth > 0 && text.contains([':', '\n']) => {
+            let parse = |document: &YamlDocument<'_>| {
+                let data = document.to_json().filter(|_| document.problems.is_empty())?;
+                (data.is_object() || data.is_array()).then(|| parse_strings(data, depth - 1))
+            };
+            let documents: Option<Vec<Value>> = read(&text).iter().map(parse).collect();
+            documents.filter(|all| !all.is_empty()).map_or(Value::String(text), Value::Array)
+        }
+        Value::Array(items) => items.into_iter().map(|item| parse_strings(item, depth)).collect(),
+        Value::Object(fields) => {
+            fields.into_iter().map(|(key, field)| (key, parse_strings(field, depth))).collect()
+        }
+        scalar => scalar,
+    }
 }
 
 #[cfg(test)]

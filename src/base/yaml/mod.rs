@@ -31,7 +31,7 @@ mod write;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use blocks::isolate_blocks;
+pub(crate) use blocks::{isolate_blocks, parse_strings};
 pub(crate) use comment::{Comment, all_comments, comments};
 pub(crate) use copy::EditStep;
 pub use decode::decode_text;

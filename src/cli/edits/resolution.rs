@@ -17,7 +17,7 @@ use crate::edit::{
     FileTexts, Transfer, TransferObstacle, UnresolvedChange, changed_paths, find_dropped_comments,
     input_files, is_template,
 };
-use crate::host::{CliError, Io};
+use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::LandscapePreview;
 use crate::input::runner::LoadedInputs;
 
@@ -166,7 +166,7 @@ impl FileEdits {
         for plan in leaders {
             for file in plan.1.files(true) {
                 errors.extend(
-                    edits.transfer(renderer, plan, file, sections).err().into_iter().flatten(),
+                    edits.transfer(renderer, plan, file, sections).err().unwrap_or_default(),
                 );
             }
         }
@@ -218,26 +218,29 @@ impl FileEdits {
             sources,
             inputs: &inputs,
             intended: intended.text(),
-            template: sources.find_helm_origin(intended),
+            manifest: intended,
             kept_comments: edits.kept_comments,
             models: &[],
         };
         let name = loaded.landscape();
-        if let Err(error) = self.edit_inputs(renderer, name, intended, transfer, sections) {
+        if let Err(error) = self.edit_inputs(renderer, name, transfer, sections) {
             if edits.models.is_empty() {
                 return Err(error);
             }
             // A promoted entry may have another shape than its neighbors.
             self.texts.clone_from(&before);
             let copying = Transfer { models: &edits.models, ..transfer };
-            self.edit_inputs(renderer, name, intended, copying, sections).or(Err(error))?;
+            self.edit_inputs(renderer, name, copying, sections).or(Err(error))?;
         }
         let changed = self.list_changed_files(&before, &inputs);
         if !changed.is_empty() {
             self.describe(&edits.descriptions[&file]);
         }
-        for source in changed {
-            self.warn_about_dropped_comments(source, &before, sources);
+        for file in changed {
+            let old = before.get(&file).map_or(sources.get(file).text(), String::as_str);
+            for comment in find_dropped_comments(old, &self.texts[&file]) {
+                self.warnings.push(format!("the edit deletes the comment `{comment}`"));
+            }
         }
         Ok(())
     }
@@ -247,25 +250,28 @@ impl FileEdits {
         &mut self,
         renderer: &EditVerifier<'_, '_>,
         name: Option<&str>,
-        intended: &Source,
         transfer: Transfer<'_>,
         sections: NewSections,
     ) -> Result<(), Refusal> {
-        let mut try_render = |texts: &FileTexts| {
-            renderer.render_manifest(name, intended, texts).ok().filter(|text| !text.is_empty())
+        let render = |texts: &FileTexts| {
+            let landscape = renderer.render(name, texts)?;
+            let path = transfer.manifest.path();
+            let rendered = landscape.text(landscape.find_renamed(path).unwrap_or(path));
+            CliResult::Ok(renderer.normalize(name, texts, rendered, transfer.intended))
         };
-        let mut current = renderer.render_manifest(name, intended, &self.texts)?;
+        let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
+        let mut current = render(&self.texts)?;
         if sections == NewSections::InOwnFiles
             && let unshared = renderer.list_unshared_inputs(name, transfer.inputs)
             && unshared != transfer.inputs
-            && let Some(sections) = add_new_sections(&current, intended.text())
+            && let Some(extended) = add_new_sections(&current, transfer.intended)
         {
-            let partial = Transfer { inputs: &unshared, intended: &sections, ..transfer };
+            let partial = Transfer { inputs: &unshared, intended: &extended, ..transfer };
             // What does not fit into the landscape's own files is left for the shared ones.
             drop(partial.run(&mut self.texts, current, &mut try_render));
-            current = renderer.render_manifest(name, intended, &self.texts)?;
+            current = render(&self.texts)?;
         }
-        let explain = |change| explain_obstacle(change, intended.name(), transfer);
+        let explain = |change| explain_obstacle(change, transfer);
         let result = transfer.run(&mut self.texts, current, &mut try_render);
         result.map_err(|changes| changes.into_iter().map(explain).collect())
     }
@@ -278,15 +284,6 @@ impl FileEdits {
             files.filter(|file| inputs.contains(file)).collect()
         } else {
             files.filter(|file| before.get(file) != self.texts.get(file)).collect()
-        }
-    }
-
-    fn warn_about_dropped_comments(&mut self, file: FileId, before: &FileTexts, sources: &Sources) {
-        let unedited = sources.get(file).text();
-        let old = before.get(&file).map_or(unedited, String::as_str);
-        let new = self.texts.get(&file).map_or(unedited, String::as_str);
-        for comment in find_dropped_comments(old, new) {
-            self.warnings.push(format!("the edit deletes the comment `{comment}`"));
         }
     }
 
@@ -354,11 +351,8 @@ fn refuse_embedded(manifest: &Source) -> Refusal {
     refuse(Cause::Embedded, format!("cannot write {}: {reason}", manifest.name()))
 }
 
-fn explain_obstacle(
-    change: UnresolvedChange,
-    manifest: &str,
-    transfer: Transfer<'_>,
-) -> SourceEditError {
+fn explain_obstacle(change: UnresolvedChange, transfer: Transfer<'_>) -> SourceEditError {
+    let manifest = transfer.manifest.name();
     let UnresolvedChange { path: field, origin, obstacle } = change;
     let location = match (origin, transfer.inputs.first()) {
         (Some((file, line)), _) => format!("{}:{line}", transfer.sources.get(file).name()),
@@ -406,18 +400,6 @@ fn explain_difference(
 }
 
 impl EditVerifier<'_, '_> {
-    /// Renders one manifest, with the checksums that the `intended` one has.
-    fn render_manifest(
-        &self,
-        name: Option<&str>,
-        intended: &Source,
-        texts: &FileTexts,
-    ) -> Result<String, CliError> {
-        let landscape = self.render(name, texts)?;
-        let key = landscape.find_renamed(intended.path()).unwrap_or(intended.path());
-        Ok(self.normalize(name, texts, landscape.text(key), intended.text()))
-    }
-
     /// Returns the `inputs` of the landscape `name` that no other one reads.
     fn list_unshared_inputs(&self, name: Option<&str>, inputs: &[FileId]) -> Vec<FileId> {
         let mut unshared = inputs.to_vec();

@@ -69,14 +69,10 @@ impl EditVerifier<'_, '_> {
         intended: &str,
     ) -> String {
         let text = Checksums::new(self.sources, texts).restore(rendered, intended);
-        self.restore_random(name, &text, intended)
-    }
-
-    fn restore_random(self, name: Option<&str>, rendered: &str, intended: &str) -> String {
-        if rendered == intended {
-            return rendered.to_owned();
+        if text == intended {
+            return text;
         }
-        self.preview.find_random_output(name, self.io).fields.restore(intended, rendered)
+        self.preview.find_random_output(name, self.io).fields.restore(intended, &text)
     }
 
     /// Returns the names of the manifests in which a checksum changes. `expect` gets a key.
@@ -114,13 +110,13 @@ impl EditVerifier<'_, '_> {
             if find_field(&new).is_none() {
                 continue;
             }
-            let new = self.restore_random(name, &new, intended);
+            let random = self.preview.find_random_output(name, self.io);
+            let new = random.fields.restore(intended, &new);
             let Some(field) = find_field(&new) else { continue };
             if matches!(expectation, Expectation::Unchanged) {
                 let is_foreign = !old.contains(GROUP);
                 if differs_only_in_manifests(old, &new)
-                    || is_foreign
-                        && self.preview.find_random_output(name, self.io).manifests.contains(key)
+                    || is_foreign && random.manifests.contains(key)
                 {
                     continue;
                 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::unfixed::SideEffect;
-use super::users::{AllowedChanges, FixUsers, Intentions, open_preview};
+use super::users::{FixUsers, Intentions, open_preview};
 use crate::base::source::{FileId, Sources};
 use crate::edit::first_difference;
 use crate::host::{CliResult, Io};
@@ -31,7 +31,14 @@ pub(super) fn find_side_effects(
             effects.extend(effect.map(|effect| (file, effect)));
         }
         batch.retain(|file| !effects.contains_key(file));
-        bisect(&users, fixed, &batch, &mut effects);
+        let mut pending = vec![batch.as_slice()];
+        while let Some(files) = pending.pop() {
+            match (try_files(&users, fixed, files), files) {
+                (Ok(()), _) => {}
+                (Err(effect), [file]) => drop(effects.insert(*file, effect)),
+                (Err(_), _) => pending.extend(files.chunks(files.len().div_ceil(2))),
+            }
+        }
     }
     Ok(effects)
 }
@@ -56,29 +63,18 @@ fn find_other_landscape(
     })
 }
 
-fn bisect(
+fn try_files(
     users: &FixUsers<'_, '_>,
     fixed: &Sources,
     files: &[FileId],
-    effects: &mut BTreeMap<FileId, SideEffect>,
-) {
+) -> Result<(), SideEffect> {
     let texts = files.iter().map(|file| (*file, fixed.get(*file).text().to_owned())).collect();
-    let allow = |name: Option<&str>| {
+    let list_exempt = |name: Option<&str>| {
         let owned_files = files.iter().filter(|file| {
             users.find_owner(**file) == name
                 || users.list_landscapes(**file).any(|other| other == name)
         });
-        let exempt = owned_files.map(|file| fixed.get(*file).path()).collect();
-        Some(AllowedChanges { intended: users.find_intended(name), exempt })
+        Some(owned_files.map(|file| fixed.get(*file).path()).collect())
     };
-    let Err(effect) = users.check_users(&texts, files, &allow) else {
-        return;
-    };
-    if let [file] = files {
-        effects.insert(*file, effect);
-    } else {
-        let (first, second) = files.split_at(files.len() / 2);
-        bisect(users, fixed, first, effects);
-        bisect(users, fixed, second, effects);
-    }
+    users.check_users(&texts, files, &list_exempt)
 }

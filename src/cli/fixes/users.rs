@@ -97,21 +97,22 @@ impl<'a, 'io> FixUsers<'a, 'io> {
         Some(SideEffect::Unknown(user.clone()))
     }
 
-    /// Renders `texts` in the landscapes that read one of the `edited` files. `allow` returns what
-    /// may change in a landscape, or `None` if the caller has compared it.
+    /// Renders `texts` in the landscapes that read one of the `edited` files. `list_exempt` returns
+    /// [`AllowedChanges::exempt`] for a landscape, or `None` if the caller has compared it.
     pub(super) fn check_users<'c>(
         &self,
         texts: &FileTexts,
         edited: &[FileId],
-        allow: &dyn Fn(Option<&str>) -> Option<AllowedChanges<'c>>,
+        list_exempt: &dyn Fn(Option<&str>) -> Option<HashSet<&'c str>>,
     ) -> Result<(), SideEffect> {
         for (name, before) in &self.users.landscapes {
             let name = name.as_deref();
             let is_input =
                 |file: &FileId| self.verifier.preview.is_input(before, self.sources.get(*file));
             if edited.iter().any(is_input)
-                && let Some(allowed) = allow(name)
+                && let Some(exempt) = list_exempt(name)
             {
+                let allowed = AllowedChanges { intended: self.find_intended(name), exempt };
                 let after = self.verifier.render(name, texts).map_err(|error| {
                     SideEffect::Unknown(UnrenderedUser::Failed(error.to_string()))
                 })?;

@@ -2,12 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::source_map::find_identity;
 use crate::base::pairing::{PairedMember, Pairing, number_repeats, pair_by_key};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
-
-/// The fields that identify a list item, in order of precedence.
-const IDENTIFYING_FIELDS: [&str; 2] = ["version", "name"];
 
 /// The name of a list item, and the number of earlier items with the same name.
 pub(super) type Identity<'t> = (&'t str, usize);
@@ -84,8 +82,7 @@ impl<'t> Change<'t> {
 
 /// Returns the scalar that names a list item.
 pub(super) fn identity_node(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
-    let field = IDENTIFYING_FIELDS.iter().find_map(|name| tree.get(item, name));
-    let node = field.map_or(item, |entry| entry.value);
+    let node = find_identity(tree, item).unwrap_or(item);
     (!tree.is_collection(node) && !tree.key(node).is_empty()).then_some(node)
 }
 

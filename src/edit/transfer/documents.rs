@@ -3,7 +3,7 @@
 use super::SourceEdit;
 use crate::base::finding::Edit;
 use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{self, Location, NodeId, NodeKind, Style, Tree, YamlDocument};
+use crate::base::yaml::{self, Location, NodeId, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
 
 /// A document of a source file, or of a block scalar in it, such as an inline Kustomize patch.
@@ -23,22 +23,10 @@ impl<'t> SourceDocument<'t> {
             documents.map(move |document| Self { file, offset, text, document })
         };
         let mut documents: Vec<Self> = parse(text, masked, 0).collect();
-        let mut blocks = Vec::new();
-        for source in &documents {
-            let layout = source.layout();
-            for node in layout.tree.ids() {
-                if let NodeKind::Scalar { style: Style::Literal, .. } = layout.tree.node(node).kind
-                {
-                    blocks.push(layout.block_scalar_content(node));
-                }
-            }
-        }
+        let blocks = Vec::from_iter(documents.iter().flat_map(|outer| outer.tree().list_blocks()));
         for block in blocks {
-            documents.extend(parse(
-                text.get(block.range()).unwrap_or_default(),
-                masked.get(block.range()).unwrap_or_default(),
-                block.start,
-            ));
+            let content = text.get(block.range()).unwrap_or_default();
+            documents.extend(parse(content, &masked[block.range()], block.start));
         }
         documents
     }

@@ -77,8 +77,8 @@ pub(crate) struct Transfer<'a> {
     pub inputs: &'a [FileId],
     /// The text that the object should be rendered as.
     pub intended: &'a str,
-    /// The result of [`Sources::find_helm_origin`].
-    pub template: Option<&'a str>,
+    /// Only its path and its template count.
+    pub manifest: &'a Source,
     pub kept_comments: KeptComments,
     /// The source files of another landscape, from which a new item is copied if they have it.
     pub models: &'a [String],

@@ -45,13 +45,13 @@ impl Transfer<'_> {
     /// Returns the template or helper that writes the object of a change, with the offset of its kind.
     fn find_template(&self, change: &Change<'_>) -> Option<(FileId, usize)> {
         let kind = string_field(change.current, change.ancestors.first()?.1, "kind")?;
-        let (directory, _) =
-            self.template.and_then(|path| path.rsplit_once('/')).unwrap_or_default();
+        let named = self.sources.find_helm_origin(self.manifest);
+        let (directory, _) = named.and_then(|path| path.rsplit_once('/')).unwrap_or_default();
         let templates =
             self.inputs.iter().rev().filter(|file| is_template(self.sources.get(**file)));
         let candidates = templates.filter_map(|file| {
             let path = self.sources.get(*file).path();
-            let is_named = self.template.is_some_and(|named| path.ends_with(named));
+            let is_named = named.is_some_and(|named| path.ends_with(named));
             let start = self.sources.get(*file).text().find(&format!("kind: {kind}"));
             // The named template may only include a helper, but never the template of another subchart.
             let rank = (

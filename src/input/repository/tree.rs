@@ -119,14 +119,7 @@ pub(crate) struct FileTree {
 }
 
 impl FileTree {
-    /// Returns a copy in which `path`, and every link to it, has other contents. Nothing is written.
-    pub(crate) fn with_contents(&self, path: &str, bytes: Vec<u8>) -> Self {
-        let mut tree = self.clone();
-        tree.set_contents(path, bytes);
-        tree
-    }
-
-    /// Like [`Self::with_contents`], without the copy.
+    /// Gives `path`, and every link to it, other contents. Nothing is written.
     pub(crate) fn set_contents(&mut self, path: &str, bytes: Vec<u8>) {
         let entry = TreeEntry {
             is_stored_with_lf: self.is_stored_with_lf(path),

@@ -15,7 +15,7 @@ use crate::base::finding::{Edit, Finding};
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::source::Span;
-use crate::edit::layout::detect_newline;
+use crate::base::text::detect_newline;
 use crate::ops::lint::fix::{Patch, is_kept};
 use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 

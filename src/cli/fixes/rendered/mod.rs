@@ -103,28 +103,13 @@ impl SourceEditor<'_, '_> {
         Some(landscape)
     }
 
-    /// Returns the text of a target in a landscape that `texts` render as, to compare it with the intended one.
-    fn read(
-        &self,
-        target: &FixTarget<'_>,
-        landscape: &RenderedLandscape,
-        texts: &FileTexts,
-    ) -> String {
-        self.users.verifier.normalize(
-            self.landscape,
-            texts,
-            landscape.text(&target.key),
-            target.intended,
-        )
-    }
-
     fn transfer<'t>(&'t self, target: &'t FixTarget<'_>) -> Transfer<'t> {
         Transfer {
             kept_comments: KeptComments::Unrelated,
             sources: self.users.sources,
             inputs: &target.inputs,
             intended: target.intended,
-            template: None,
+            manifest: self.users.sources.get(target.file),
             models: &[],
         }
     }
@@ -142,12 +127,7 @@ impl SourceEditor<'_, '_> {
         )?;
         let mut edited: Vec<FileId> = texts.keys().copied().collect();
         edited.retain(|file| self.texts.get(file) != texts.get(file));
-        let allow = |name: Option<&str>| {
-            let intended = self.users.find_intended(name);
-            (name != self.landscape)
-                .then(|| AllowedChanges { intended, ..AllowedChanges::default() })
-        };
-        self.users.check_users(texts, &edited, &allow)
+        self.users.check_users(texts, &edited, &|name| (name != self.landscape).then(HashSet::new))
     }
 
     /// A file that fewer manifests use is more specific, and so more likely to take precedence.
@@ -181,12 +161,16 @@ impl SourceEditor<'_, '_> {
         let mut texts = self.texts.clone();
         let mut last = None;
         let mut side_effect = None;
+        let read = |landscape: &RenderedLandscape, texts: &FileTexts| {
+            let rendered = landscape.text(&target.key);
+            self.users.verifier.normalize(self.landscape, texts, rendered, target.intended)
+        };
         let mut render = |trial: &FileTexts| {
             if !self.is_at_origins(target, trial) {
                 return None;
             }
             let after = self.render(trial)?;
-            let text = Some(self.read(target, &after, trial)).filter(|text| !text.is_empty())?;
+            let text = Some(read(&after, trial)).filter(|text| !text.is_empty())?;
             if let Err(effect) = self.verify(trial, &after, &allowed) {
                 side_effect.get_or_insert(effect);
                 return None;
@@ -194,7 +178,7 @@ impl SourceEditor<'_, '_> {
             last = Some(after);
             Some(text)
         };
-        let rendered = self.read(target, &self.current, &self.texts);
+        let rendered = read(&self.current, &self.texts);
         if rendered.is_empty() {
             let field =
                 first_difference(self.users.sources.get(target.file).text(), target.intended);

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use serde_json::Value;
 
 use crate::base::revisions::Revisions;
-use crate::base::yaml::{self, YamlDocument};
+use crate::base::yaml;
 use crate::input::landscapes::files::content::{
     MAX_NESTING, contains_gardener_objects, is_documentation, parse_documents,
     refers_to_gardener_kind,
@@ -329,36 +329,11 @@ fn is_chart_metadata(path: &str) -> bool {
 /// patches and values.
 pub(crate) fn has_same_data(path: &str, old: &str, new: &str) -> bool {
     (is_manifest_name(path) || split_path(path).1 == "Kustomization")
-        && parse_data(old, 0).is_some_and(|old| Some(old) == parse_data(new, 0))
+        && parse_data(old).is_some_and(|old| Some(old) == parse_data(new))
 }
 
-fn parse_data(text: &str, depth: usize) -> Option<Vec<Value>> {
-    let is_valid =
-        |document: &YamlDocument<'_>| document.readable() && document.problems.is_empty();
-    if !yaml::read(text).iter().all(is_valid) {
-        return None;
-    }
-    let mut documents = parse_documents(text);
-    documents.retain(|document| !document.is_null());
-    for document in &mut documents {
-        parse_nested_data(document, depth);
-    }
-    Some(documents)
-}
-
-fn parse_nested_data(value: &mut Value, depth: usize) {
-    match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| parse_nested_data(item, depth)),
-        Value::Object(entries) => {
-            entries.values_mut().for_each(|item| parse_nested_data(item, depth));
-        }
-        Value::String(text) if depth < MAX_NESTING && text.contains(':') => {
-            if let Some(documents) = parse_data(text, depth + 1)
-                && documents.iter().any(|document| document.is_object() || document.is_array())
-            {
-                *value = documents.into();
-            }
-        }
-        _ => {}
-    }
+fn parse_data(text: &str) -> Option<Vec<Value>> {
+    let is_valid = yaml::read(text).iter().all(|document| document.problems.is_empty());
+    let documents = parse_documents(text).into_iter().filter(|document| !document.is_null());
+    is_valid.then(|| documents.map(|document| yaml::parse_strings(document, MAX_NESTING)).collect())
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 
 use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::analysis::probes::outcome::{ChangedFields, Outcome, subtract};
 use crate::base::config::file::LandscapeConfig;
 use crate::base::source::rendering::Volatility;
@@ -19,7 +19,7 @@ use crate::input::landscapes::loading::probe_monitor::{EarlyEnd, ProbeMonitor};
 use crate::input::landscapes::loading::sources::load_landscape;
 use crate::input::landscapes::rendering::archives::{Member, list_members, pack};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
-use crate::input::repository::{FileTree, split_path};
+use crate::input::repository::FileTree;
 
 /// Other contents for a file of the newer revision.
 pub(crate) struct ProbedFile<'p> {
@@ -125,14 +125,12 @@ impl<'p, 'a> Prober<'p, 'a> {
             return Outcome::Undetermined;
         }
         let head = self.original.head;
-        let mut tree: Option<FileTree> = None;
+        let mut tree = head.clone();
         for file in files {
-            let current = tree.as_ref().unwrap_or(head);
-            tree = Some(current.with_contents(file.path, file.to_bytes(current)));
+            tree.set_contents(file.path, file.to_bytes(&tree));
         }
         let is_probed = |path: &str| files.iter().any(|file| file.path == head.real_path(path));
-        let changes_references =
-            files.iter().any(|file| KUSTOMIZATION_FILE_NAMES.contains(&split_path(file.path).1));
+        let changes_references = files.iter().any(|file| is_kustomization(file.path));
         self.cache.forget_files(&is_probed);
         let inventories = changes_references.then(|| std::mem::take(&mut self.cache.inventories));
         let units = std::mem::take(&mut self.units);
@@ -143,7 +141,7 @@ impl<'p, 'a> Prober<'p, 'a> {
                 unit.unmodified.paths.contains(file.path) || !head.contains(file.path)
             };
             if !outcome.is_different() && files.iter().any(is_read) {
-                let probed = self.load(tree.as_ref().unwrap_or(head), unit.landscape.as_ref());
+                let probed = self.load(&tree, unit.landscape.as_ref());
                 outcome = outcome.max(self.compare(&unit.unmodified, &probed));
             }
         }

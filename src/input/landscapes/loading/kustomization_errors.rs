@@ -1,14 +1,13 @@
 //! Finds the unknown key or the missing file because of which a kustomization cannot be built.
 
-use crate::analysis::landscape::kustomize::{is_kustomization, normalize_path};
+use crate::analysis::landscape::kustomize::{find_directory, join_paths};
 use crate::base::finding::Finding;
 use crate::base::model::spelling::near_miss;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{Place, Sources};
-use crate::base::yaml::{self, NodeId, NodeValue, Tree};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::RenderError;
-use crate::input::repository::split_path;
 
 /// The keys that are suggested for an unknown one.
 const COMMON_KEYS: [&str; 11] = [
@@ -35,7 +34,7 @@ pub(super) fn report_kustomization_line(
             let suffix = format!("/{path}");
             let place = find_node(rendering, sources, |directory, tree, node| {
                 let NodeValue::String(text) = tree.value(node) else { return None };
-                normalize_path(&format!("{directory}/{text}")).ends_with(&suffix).then_some(node)
+                join_paths(directory, text).ends_with(&suffix).then_some(node)
             })?;
             let help = "correct the path, which is relative to this file, or add the file to git";
             (place, "this path does not exist, or git ignores it", help.to_owned())
@@ -63,11 +62,9 @@ fn find_node(
     select: impl Fn(&str, &Tree<'_>, NodeId) -> Option<NodeId>,
 ) -> Option<Place> {
     let mut places = Vec::new();
-    for &file in rendering.inputs.iter().filter(|file| is_kustomization(sources.get(**file).path()))
-    {
-        let source = sources.get(file);
-        let (directory, _) = split_path(source.path());
-        for document in yaml::read(source.text()) {
+    for &file in rendering.inputs.iter() {
+        let Some(directory) = find_directory(sources.get(file).path()) else { continue };
+        for document in sources.get(file).read_documents() {
             let tree = &document.tree;
             let nodes = tree.ids().filter_map(|node| select(directory, tree, node));
             places.extend(nodes.map(|node| Place { file, span: tree.span(node) }));

@@ -1,6 +1,6 @@
 use crate::base::message::Message;
 use crate::base::source::Span;
-use crate::edit::layout::detect_newline;
+use crate::base::text::detect_newline;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 

@@ -2,7 +2,7 @@ use crate::analysis::landscape::separators;
 use crate::base::finding::Edit;
 use crate::base::message::Message;
 use crate::base::source::Span;
-use crate::edit::layout::detect_newline;
+use crate::base::text::detect_newline;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
