@@ -253,8 +253,19 @@ pub(super) fn check_before_editing(
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> bool {
+    check_and_read(command, loaded, io, |_| {})
+}
+
+/// Like [`check_before_editing`], and passes the decoded input to `read`.
+pub(super) fn check_and_read(
+    command: AnalysisCommand,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+    read: impl FnOnce(&Landscape<'_>),
+) -> bool {
     let exit = with_snapshot(command, loaded, Preview::default(), io, |snapshot, problems, _| {
         problems.report_invalid_references(snapshot);
+        read(snapshot.input);
         Ok(Exit::Success)
     });
     !matches!(exit, Ok(Exit::Success))

@@ -259,7 +259,7 @@ fn compare_pairs(
     let machines = map.matcher.machines();
     let versions = map.matcher.versions();
     let (inherited, own): (Vec<usize>, Vec<usize>) =
-        requested.machines.iter().partition(|index| machines[**index].machine_type.is_inherited());
+        requested.machines.iter().partition(|index| machines[**index].is_inherited());
     let parent_versions: HashMap<_, usize> =
         parent.matcher.versions().iter().map(name_version).zip(0..).collect();
     let find_in_parent =
@@ -375,7 +375,7 @@ fn find_inherited_equivalent(map: &FlavorMap<'_, '_>, machine: usize) -> Option<
     }
     machines.iter().position(|other| {
         other.class == entry.class
-            && other.machine_type.is_inherited()
+            && other.is_inherited()
             && map.hardware_group(other) == map.hardware_group(entry)
     })
 }

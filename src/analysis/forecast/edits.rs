@@ -193,6 +193,10 @@ impl<'a> ProfileEdits<'a> {
                 _ => self.is_global = true,
             }
         }
+        // They no longer matter, and each child copies them.
+        if self.is_global {
+            self.names.clear();
+        }
     }
 
     fn compare_images(&mut self, lists: Revisions<Cursor<'a>>) {

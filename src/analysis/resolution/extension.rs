@@ -39,9 +39,19 @@ impl<'a> ProfileExtension<'a> {
         profile_type: &str,
         rules: &ProviderRules,
     ) -> Option<Self> {
-        let extension = Self::at(item.cursor(), profile_type, rules)?.for_garden_of(item);
-        let child = matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
-        (!child || extension.provider.sees_children()).then_some(extension)
+        Self::find_provider(item, profile_type, rules)?;
+        Some(Self::at(item.cursor(), profile_type, rules)?.for_garden_of(item))
+    }
+
+    /// Returns the provider of [`Self::new`], and decodes nothing.
+    pub(crate) fn find_provider(
+        item: &DecodedObject<'_>,
+        profile_type: &str,
+        rules: &ProviderRules,
+    ) -> Option<&'static Provider> {
+        let is_child = matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
+        provider::find(rules.of(profile_type)?)
+            .filter(|provider| !is_child || provider.sees_children())
     }
 
     /// Decodes the `providerConfig` of the object at a cursor, keeping the cursor's span marks.

@@ -574,7 +574,8 @@ impl Inheritable for MachineType<'_> {
 
 impl Matchable for MachineType<'_> {
     fn matching_key(&self) -> impl Hash + Eq {
-        (self.architecture.value, flatten_capabilities(&self.capabilities))
+        let flags = (self.usable.value, self.is_inherited());
+        (self.architecture.value, flatten_capabilities(&self.capabilities), flags)
     }
 }
 

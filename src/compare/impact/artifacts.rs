@@ -11,7 +11,7 @@ use crate::base::source::{Place, Span};
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
 use crate::compare::impact::compatibility::MachineTypeGroup;
 use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
-use crate::compare::impact::inherited_artifacts::{ChildPairs, InheritedArtifacts};
+use crate::compare::impact::inherited_results::{ChildPairs, InheritedResults};
 use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
@@ -65,7 +65,7 @@ fn find_lookup_cause(old: Option<&str>, new: Option<&str>) -> ImpactCause {
 pub(super) fn compare_artifacts<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
-    inherited: Option<&InheritedArtifacts>,
+    inherited: Option<&InheritedResults>,
     changes: &mut Vec<Impact<'a>>,
 ) {
     let old = comparison.old;
@@ -78,7 +78,7 @@ pub(super) fn compare_artifacts<'a>(
     let maps = comparison.maps.for_provider_images(Revisions::new(old, new));
     let regions = maps.new.regions();
     let mut collected = ArtifactImpacts::default();
-    let inherited = inherited.and_then(|known| ChildPairs::new(comparison, machines, known));
+    let inherited = inherited.and_then(|known| ChildPairs::new(Revisions::new(old, new), known));
     for (&(image, version), index) in &new.versions {
         let Some(previous) = old.versions.get(&(image, version)) else {
             continue;
@@ -113,7 +113,7 @@ pub(super) fn compare_artifacts<'a>(
                 (!is_same).then_some((was, is))
             };
             let keeps_images = |pairs: &ChildPairs<'_, 'a>| {
-                pairs.keeps_images(position, (image, version), || look_up().is_none())
+                pairs.keeps_images(machine, (image, version), || look_up().is_none())
             };
             if inherited.as_ref().is_some_and(keeps_images) {
                 continue;

@@ -78,7 +78,7 @@ fn group_machine_types<'a>(
     // Only the first of the entries with equal capabilities needs a key.
     let mut by_equal_entry = foldhash::HashMap::default();
     for (name, index) in new.list_machine_types() {
-        let Some(previous) = old.matcher.find_machine(name) else { continue };
+        let Some(previous) = old.matcher.find_machine_near(index, name) else { continue };
         let own = !new.machine_type(index).is_inherited();
         let is_accelerated = accelerated.as_ref().map(|names| names.contains(name));
         let equal = (lists.old.first_equal(previous), lists.new.first_equal(index));

@@ -109,8 +109,13 @@ fn index_entries<'p, 'a>(
             add(Kind::ImageVersion, *image.name, entry.version, Some(entry));
         }
     }
-    for name in profile.machine_types.iter().map(|entry| entry.name) {
-        if edits.may_change_entry(*name) && other.machine_types.position(*name).is_none() {
+    for (index, name) in profile.machine_types.iter().map(|entry| entry.name).enumerate() {
+        let keeps_position =
+            || other.machine_types.get(index).is_some_and(|same| *same.name == *name);
+        if edits.may_change_entry(*name)
+            && !keeps_position()
+            && other.machine_types.position(*name).is_none()
+        {
             add(Kind::MachineType, "", name, None);
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
+use super::inherited_results::{ChildPairs, InheritedResults};
 use super::profile_entries::{find_version, version_entry};
 use super::{ProfileOutline, ProfileRevision};
 use crate::base::pool::impl_detach;
@@ -28,6 +29,7 @@ impl_detach!(ProfileLoss { machine_types; loss, projects, place, profile });
 pub(super) fn find_losses<'a>(
     comparison: ProfileComparison<'_, 'a>,
     trust: EditTrust,
+    inherited: Option<&InheritedResults>,
 ) -> Vec<ProfileLoss<'a>> {
     let ProfileComparison { old, new, edits, now, .. } = comparison;
     let profiles = Revisions::new(old, new);
@@ -44,7 +46,16 @@ pub(super) fn find_losses<'a>(
         profiles.map(|profile| profile.usable.list_own_versions()).transpose().map(|versions| {
             HashSet::<_>::from_iter(versions.into_iter().flatten().map(|(image, _)| image))
         });
+    let maps = comparison.maps.for_revisions(profiles);
+    let inherited = inherited.and_then(|known| ChildPairs::new(profiles, known));
+    let has_all_images = |pair: MappedPair| {
+        let machine = &new.matcher.machines()[pair.machine];
+        let look_up =
+            || maps.new.list_regions_without_image(machine, pair.version) == Some(Vec::new());
+        inherited.as_ref().map_or_else(look_up, |pairs| pairs.has_all_images(pair, look_up))
+    };
     let scope = LossScope {
+        has_all_images: &has_all_images,
         now,
         edits_kubernetes,
         is_edited: &|version| edits.may_change_provider_image(version),
@@ -52,8 +63,7 @@ pub(super) fn find_losses<'a>(
             has_own_dates || own_images.as_ref().is_none_or(|images| images.contains(image))
         },
     };
-    let mut losses =
-        MapComparison { maps: comparison.maps.for_revisions(profiles), trust }.list_losses(scope);
+    let mut losses = MapComparison { maps, trust }.list_losses(scope);
     // A version that cannot be read may be the one that still runs.
     if new.usable.unsettled(&["spec.machineImages"]).is_some() {
         losses.retain(|(loss, _)| loss.kind == LossKind::Pair);

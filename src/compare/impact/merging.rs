@@ -186,6 +186,9 @@ impl<'a> ChangeMerger<'a> {
             changes.push(change);
         }
         merge_removals(&mut changes);
+        for change in &mut changes {
+            change.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
+        }
         sort_changes(&mut changes);
         changes
     }
@@ -193,7 +196,8 @@ impl<'a> ChangeMerger<'a> {
 
 /// Sorts and deduplicates the names in an impact.
 fn deduplicate_names(impact: &mut Impact<'_>) {
-    sort_names(impact);
+    sort_images(impact);
+    impact.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
     impact.machine_types.dedup();
     impact.volume_types.sort_unstable();
     impact.volume_types.dedup();
@@ -202,8 +206,7 @@ fn deduplicate_names(impact: &mut Impact<'_>) {
     impact.images.dedup();
 }
 
-fn sort_names(impact: &mut Impact<'_>) {
-    impact.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
+fn sort_images(impact: &mut Impact<'_>) {
     // Provider image changes refer to `images` by index.
     if impact.moves().is_empty() {
         impact.images.stable_sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
@@ -272,20 +275,24 @@ fn drop_covered_changes(impacts: &mut Vec<Impact<'_>>) {
     });
 }
 
-/// Puts the machine types of each impact in the order of their names, as far as a profile has them.
-/// Its list knows that order, so [`sort_changes`] needs few of its slow comparisons.
-pub(super) fn presort_machine_types(impacts: &mut [Impact<'_>], profile: &CloudProfile<'_>) {
+/// Sorts the machine types of each impact by name. The list of `profile` already knows that order.
+pub(super) fn sort_machine_types(impacts: &mut [Impact<'_>], profile: &CloudProfile<'_>) {
     let ranks = LazyCell::new(|| profile.machine_types.rank_by_name());
-    for impact in impacts.iter_mut().filter(|impact| impact.machine_types.len() > 1) {
-        let rank = |name: &str| profile.machine_types.position(name).map(|index| ranks[index]);
-        let mut ranked =
-            Vec::from_iter(impact.machine_types.iter().map(|name| (rank(name), *name)));
-        ranked.sort_unstable();
-        impact.machine_types = ranked.into_iter().map(|(_, name)| name).collect();
+    let lists = impacts.iter_mut().map(|impact| &mut impact.machine_types);
+    for names in lists.filter(|names| names.len() > 1) {
+        let rank = |(index, name): (usize, &&str)| {
+            Some((ranks[profile.machine_types.position(name)?], index))
+        };
+        if let Some(mut ranked) = names.iter().enumerate().map(rank).collect::<Option<Vec<_>>>() {
+            ranked.sort_unstable();
+            *names = ranked.into_iter().map(|(_, index)| names[index]).collect();
+        } else {
+            names.stable_sort_by(|a, b| compare_naturally(a, b));
+        }
     }
 }
 
-/// Sorts impacts by severity and entry, and their lists by name.
+/// Sorts impacts by severity and entry, and their images and pools by name.
 pub(super) fn sort_changes(impacts: &mut [Impact<'_>]) {
     let by_entry = |a: &Impact<'_>, b: &Impact<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => {
@@ -297,7 +304,7 @@ pub(super) fn sort_changes(impacts: &mut [Impact<'_>]) {
         (a.kind(), &a.causes).cmp(&(b.kind(), &b.causes)).then_with(|| by_entry(a, b))
     });
     for impact in impacts {
-        sort_names(impact);
+        sort_images(impact);
         list_used_regions_first(impact);
         impact.pools.stable_sort_by(AffectedPool::compare_by_name);
         // A pool can be affected through both its machine type and its volume type.

@@ -11,7 +11,7 @@ mod entries;
 mod flavor_edits;
 mod flavor_effect;
 mod forecasts;
-mod inherited_artifacts;
+mod inherited_results;
 mod invalid_pools;
 mod losses;
 mod lost_properties;
@@ -54,7 +54,7 @@ pub(crate) use entries::format_lifecycle;
 pub(crate) use flavor_edits::FlavorEdit;
 pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
 pub(crate) use forecasts::forecast_edited_shoot;
-pub(crate) use inherited_artifacts::InheritedArtifacts;
+pub(crate) use inherited_results::InheritedResults;
 pub(crate) use losses::ProfileLoss;
 pub(crate) use merging::ChangeMerger;
 pub(crate) use outline::ProfileOutline;
@@ -451,10 +451,10 @@ pub(crate) fn profile_changes<'a>(
     let compatibility = images.compatibility.as_ref();
     let mut changes = Vec::new();
     entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
-    properties::compare_properties(old, new, edits, &mut changes);
+    properties::compare_properties(old, new, edits, shared.inherited, &mut changes);
     if let Some((machines, found)) = compatibility {
         changes.extend_from_slice(found);
-        artifacts::compare_artifacts(comparison, machines, shared.artifacts, &mut changes);
+        artifacts::compare_artifacts(comparison, machines, shared.inherited, &mut changes);
     }
     changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
     changes.extend_from_slice(&images.upgrade_paths);
@@ -469,14 +469,14 @@ pub(crate) fn profile_changes<'a>(
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     selections::mark_unchanged_selection(new, &mut changes);
     merging::merge_removals(&mut changes);
-    merging::presort_machine_types(&mut changes, new.spec());
+    merging::sort_machine_types(&mut changes, new.spec());
     merging::sort_changes(&mut changes);
     ObjectImpact {
         changes,
         risks,
         updates,
         releases: merge_release_impacts(releases),
-        losses: losses::find_losses(comparison, trust),
+        losses: losses::find_losses(comparison, trust, shared.inherited),
         flavor_edits: flavor_edits::list_flavor_edits(comparison),
         profile: Some(new.outline()),
     }

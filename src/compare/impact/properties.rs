@@ -7,11 +7,14 @@ use std::fmt::{self, Display};
 use crate::analysis::forecast::ProfileEdits;
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
+use crate::base::model::natural::compare_naturally;
 use crate::base::model::quantity::Quantity;
 use crate::base::revisions::Revisions;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::compare::impact::{
-    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+    ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, InheritedResults,
+    ProfileRevision,
 };
 
 /// The entry name for `spec.type`.
@@ -49,10 +52,12 @@ pub(super) fn compare_properties<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     edits: &ProfileEdits<'_>,
+    inherited: Option<&InheritedResults>,
     changes: &mut Vec<Impact<'a>>,
 ) {
     let profiles = Revisions::new(old, new);
-    for (name, index) in new.list_machine_types().filter(|(name, _)| edits.may_change_entry(name)) {
+    let machine_types = select_machine_types(profiles, inherited).into_iter();
+    for (name, index) in machine_types.filter(|(name, _)| edits.may_change_entry(name)) {
         let Some(previous) = old.matcher.find_machine(name) else {
             continue;
         };
@@ -117,6 +122,28 @@ pub(super) fn compare_properties<'a>(
         }
     }
     compare_settings(profiles, changes);
+}
+
+/// Returns the machine types that may have other properties, with their new positions and in natural order.
+fn select_machine_types<'a>(
+    profiles: Revisions<&ProfileRevision<'a>>,
+    inherited: Option<&InheritedResults>,
+) -> Vec<(&'a str, usize)> {
+    let new = profiles.new;
+    let is_changed =
+        |machines: Revisions<&MachineType<'_>>| !compare_machine_types(machines).is_empty();
+    let Some(in_parent) =
+        inherited.and_then(|known| known.list_changed_machine_types(profiles, is_changed))
+    else {
+        return new.list_machine_types().collect();
+    };
+    let own = profiles.iter().flat_map(|profile| profile.spec().machine_types.list_defined());
+    let names = in_parent.iter().map(String::as_str).chain(own.map(|(_, machine)| *machine.name));
+    let indices = BTreeSet::from_iter(names.filter_map(|name| new.matcher.find_machine(name)));
+    let mut selected =
+        Vec::from_iter(indices.into_iter().map(|index| (*new.machine_type(index).name, index)));
+    selected.stable_sort_by(|(one, _), (other, _)| compare_naturally(one, other));
+    selected
 }
 
 /// Compares the profile-wide settings that admission checks on Shoot updates

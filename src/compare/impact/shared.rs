@@ -9,7 +9,7 @@ use super::{Impact, ProfileRevision};
 use crate::analysis::forecast::ProfileEdits;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::InheritedArtifacts;
+use crate::compare::impact::InheritedResults;
 
 /// The results that depend only on images, machine types and the names of Kubernetes versions.
 /// Profiles that inherit all of these can use the same instance.
@@ -39,5 +39,5 @@ impl<'a> ImageResults<'a> {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct SharedResults<'c, 'a> {
     pub images: Option<&'c ImageResults<'a>>,
-    pub artifacts: Option<&'c InheritedArtifacts>,
+    pub inherited: Option<&'c InheritedResults>,
 }

@@ -31,10 +31,9 @@ use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
-use crate::base::memo::Memo;
 use crate::base::progress::Step;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::CompareOptions;
+use crate::compare::impact::{CompareOptions, InheritedResults};
 use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
 use crate::compare::plan::hazards::add_hazards;
 use crate::compare::plan::pairs::overrides::{add_override_effects, find_dropped_overrides};
@@ -118,7 +117,7 @@ pub(super) fn analyze_pairs<'a>(
         sources,
         settings,
         options: CompareOptions { now: settings.now, trust },
-        inherited_artifacts: Memo::unbounded(),
+        inherited_results: InheritedResults::new(),
     });
     let after = &compared.snapshots.new;
     let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);

@@ -1,6 +1,6 @@
 //! Splits the classes of the map, whose members can differ in their real hardware.
 
-use std::collections::{HashMap, HashSet};
+use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use super::{Answer, FlavorMap, HardwareConflict};
 use crate::gardener::matching::IndexedMachineType;

@@ -95,7 +95,7 @@ impl BootIndex {
             return Self::new(child, index);
         }
         let mut limits = self.limits.clone();
-        let own = child.machines().iter().filter(|machine| !machine.machine_type.is_inherited());
+        let own = child.machines().iter().filter(|machine| !machine.is_inherited());
         let own_groups = group_machine_types(own, index, &images, &mut limits).into_iter();
         Self {
             limits,
@@ -109,8 +109,7 @@ impl BootIndex {
     /// Returns a number that machine types with equal limits share.
     pub(crate) fn group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
         let name = *machine.machine_type.name;
-        let own =
-            if machine.machine_type.is_inherited() { None } else { self.own_groups.get(name) };
+        let own = if machine.is_inherited() { None } else { self.own_groups.get(name) };
         own.or_else(|| self.groups.get(name)).copied().unwrap_or_default()
     }
 

@@ -17,7 +17,7 @@ use crate::gardener::maintenance::{
     AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, Maintenance, Outcome, PoolImage,
     UpdateFailure,
 };
-use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
 
 /// A change in a version's classification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -187,7 +187,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         }
         for (expiring, groups) in timeline.expiring.iter().zip(groups) {
             for ((in_place, failure, kubernetes), mut machines) in groups {
-                machines.sort_unstable();
+                // It consists of a few sorted runs.
+                machines.sort();
                 dead_ends.push(DeadEndVersion {
                     on: StuckOn::Image {
                         version: first + expiring.entry,
@@ -262,20 +263,24 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Groups the usable machine types that are equivalent for every version of the image.
     pub(super) fn group_machine_types(&self, image: usize) -> Vec<Vec<usize>> {
         let versions = &self.matcher.versions()[self.matcher.range_of(image)];
-        let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
+        let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<MachineClassId>> = BTreeMap::new();
         for class in self.matcher.list_usable_classes() {
             let machine = class.first;
             let compatible =
                 versions.iter().map(|version| self.matcher.is_compatible(machine, version));
-            kinds
-                .entry((machine.architecture, compatible.collect()))
-                .or_default()
-                .extend_from_slice(&class.indices);
+            kinds.entry((machine.architecture, compatible.collect())).or_default().push(class.id);
         }
-        for members in kinds.values_mut() {
-            members.sort_unstable();
+        let mut positions = vec![0; self.matcher.machine_classes()];
+        for (position, classes) in kinds.values().enumerate() {
+            classes.iter().for_each(|class| positions[class.index()] = position);
         }
-        kinds.into_values().collect()
+        let mut groups = vec![Vec::new(); kinds.len()];
+        for (index, machine) in self.matcher.machines().iter().enumerate() {
+            if machine.is_usable() {
+                groups[positions[machine.class.index()]].push(index);
+            }
+        }
+        groups
     }
 
     /// Groups the Kubernetes versions that are equivalent for every version of the image.

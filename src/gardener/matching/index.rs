@@ -56,9 +56,8 @@ fn index_machine_types<'a, 't>(
     for (index, machine_type) in machine_types.iter().enumerate() {
         let nth =
             if has_duplicates { count_occurrence(&mut occurrences, *machine_type.name) } else { 1 };
-        let is_usable = machine_type.usable.value != Some(false);
         if let Some(equal) = machines.get(machine_types.first_equal(index)) {
-            machines.push(IndexedMachineType { machine_type, nth, is_usable, ..equal.clone() });
+            machines.push(IndexedMachineType { machine_type, nth, ..equal.clone() });
             continue;
         }
         let row = layout.machine_row(&machine_type.capabilities);
@@ -73,7 +72,8 @@ fn index_machine_types<'a, 't>(
             row: row.into(),
             architecture,
             class,
-            is_usable,
+            is_usable: machine_type.usable.value != Some(false),
+            is_inherited: machine_type.is_inherited(),
         });
     }
     (machines, representatives)

@@ -102,14 +102,20 @@ pub struct IndexedMachineType<'a, 't> {
     pub architecture: Option<&'t str>,
     /// The equivalence class. Machine types in one class have identical match results.
     pub class: MachineClassId,
-    /// A copy of the entry's flag, so that a scan of the list need not load every entry.
+    /// The flags are copied, so that a scan of the list need not load every entry.
     is_usable: bool,
+    is_inherited: bool,
 }
 
 impl IndexedMachineType<'_, '_> {
     /// Whether Shoots may use the machine type.
     pub(crate) fn is_usable(&self) -> bool {
         self.is_usable
+    }
+
+    /// Whether a NamespacedCloudProfile has it from its parent.
+    pub(crate) fn is_inherited(&self) -> bool {
+        self.is_inherited
     }
 }
 

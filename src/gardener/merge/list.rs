@@ -76,23 +76,34 @@ impl EntryProvenance {
 fn merge_by_key<'c, T: Named + 'c, P>(
     list: &mut SharedList<T>,
     child: impl IntoIterator<Item = &'c T>,
-    new_provenance: impl Fn(&T, EntryProvenance) -> P,
+    list_provenance: impl Fn(&SharedList<T>) -> Vec<P>,
+    new_provenance: impl Fn(&T) -> P,
     override_entry: impl Fn(&mut T, &mut P, &T),
 ) -> Vec<P> {
     if list.has_duplicates() {
         keep_last_duplicates(list.to_mut(), |entry| entry.name().to_owned());
     }
-    let mut provenance: Vec<P> =
-        list.iter().map(|entry| new_provenance(entry, EntryProvenance::Parent)).collect();
+    let mut provenance = list_provenance(list);
     for entry in child {
         if let Some(index) = list.position(entry.name()) {
             override_entry(list.edit(index), &mut provenance[index], entry);
         } else {
             list.push(entry.clone());
-            provenance.push(new_provenance(entry, EntryProvenance::Child));
+            provenance.push(new_provenance(entry));
         }
     }
     provenance
+}
+
+/// Like [`merge_by_key`], for entries that have no lists of their own.
+fn merge_entries<'c, T: Named + 'c>(
+    list: &mut SharedList<T>,
+    child: impl IntoIterator<Item = &'c T>,
+    override_entry: impl Fn(&mut T, &mut MergedEntry, &T),
+) -> Vec<MergedEntry> {
+    let inherit =
+        |list: &SharedList<T>| vec![MergedEntry::new(EntryProvenance::Parent); list.len()];
+    merge_by_key(list, child, inherit, |_| MergedEntry::new(EntryProvenance::Child), override_entry)
 }
 
 /// Merges into one of the short lists, which a project copies.
@@ -158,10 +169,9 @@ fn merge_kubernetes_versions<'t>(
 ) -> Vec<MergedEntry> {
     let key = |version: &ExpirableVersion<'t>| *version.version;
     let in_parent: HashSet<&str> = list.iter().map(key).collect();
-    merge_by_key(
+    merge_entries(
         list,
         child.iter().filter(|entry| in_parent.contains(key(entry))),
-        |_, source| MergedEntry::new(source),
         |merged, provenance, version| {
             override_version(merged, version, release);
             provenance.source.adjust();
@@ -178,7 +188,11 @@ fn merge_images<'t>(
         source,
         versions: vec![MergedEntry::new(source); image.versions.len()],
     };
-    merge_by_key(list, child, new_provenance, |merged, provenance, image| {
+    let inherit = |list: &SharedList<_>| {
+        list.iter().map(|image| new_provenance(image, EntryProvenance::Parent)).collect()
+    };
+    let add = |image: &_| new_provenance(image, EntryProvenance::Child);
+    merge_by_key(list, child, inherit, add, |merged, provenance, image| {
         merge_image(merged, provenance, image, release);
     })
 }
@@ -211,20 +225,15 @@ fn merge_image_versions<'t>(
     child: &SharedList<MachineImageVersion<'t>>,
     release: GardenerRelease,
 ) -> Vec<MergedEntry> {
-    merge_by_key(
-        list,
-        child,
-        |_, source| MergedEntry::new(source),
-        |merged, provenance, version| {
-            if replaces_parent_version(version) {
-                *merged = version.clone();
-                provenance.source.replace();
-            } else {
-                override_version(&mut merged.expirable, &version.expirable, release);
-                provenance.source.adjust();
-            }
-        },
-    )
+    merge_entries(list, child, |merged, provenance, version| {
+        if replaces_parent_version(version) {
+            *merged = version.clone();
+            provenance.source.replace();
+        } else {
+            override_version(&mut merged.expirable, &version.expirable, release);
+            provenance.source.adjust();
+        }
+    })
 }
 
 /// Whether an override sets a field that makes it replace the parent's version entirely.
@@ -243,13 +252,8 @@ pub(crate) fn replace_by_name<'c, T: Named + 'c>(
     list: &mut SharedList<T>,
     child: impl IntoIterator<Item = &'c T>,
 ) -> Vec<MergedEntry> {
-    merge_by_key(
-        list,
-        child,
-        |_, source| MergedEntry::new(source),
-        |merged, provenance, entry| {
-            merged.clone_from(entry);
-            provenance.source.replace();
-        },
-    )
+    merge_entries(list, child, |merged, provenance, entry| {
+        merged.clone_from(entry);
+        provenance.source.replace();
+    })
 }

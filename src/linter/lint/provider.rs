@@ -81,6 +81,7 @@ pub(super) fn validate_profile_config<'a>(
         };
         problems = provider.faults_in(view.item.release(), &core, view.vocabulary, part);
         if view.settings.operation == Operation::Update
+            && provider.checks.update.is_some()
             && let Some(old) = view.old
         {
             let stored = ProfileExtension::new(

@@ -84,7 +84,7 @@ fn examine_machine_types(
         *indexed.image.name == entry.image && *indexed.version.version() == entry.name
     });
     let machines = map.matcher.machines().iter().enumerate().filter(|(_, machine)| {
-        machine.is_usable() && (includes_inherited || !machine.machine_type.is_inherited())
+        machine.is_usable() && (includes_inherited || !machine.is_inherited())
     });
     let found = machines.filter_map(|(index, machine)| {
         let images = map.list_node_images(MappedPair { machine: index, version: version? });

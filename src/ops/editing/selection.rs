@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
 use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
-use crate::analysis::{Manifests, Snapshot, messages};
+use crate::analysis::{Snapshot, messages};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
@@ -187,17 +187,14 @@ impl EditTarget {
     }
 }
 
-/// Lists the selected profiles in `inputs`, with their entries of the same kind as `entry`.
+/// Lists the selected profiles in `input`, with their entries of the same kind as `entry`.
 pub(crate) fn list_edit_targets(
-    sources: &Sources,
-    inputs: &[InputFile],
+    input: &Landscape<'_>,
     entry: EntryKey<'_>,
     is_selected: &dyn Fn(&DecodedObject<'_>) -> bool,
 ) -> Vec<EditTarget> {
-    let files = parse_files(sources, inputs);
-    let manifests = Manifests::new(&files, &[]);
     let mut targets = Vec::new();
-    for item in manifests.input.items.iter().filter(|item| is_selected(item)) {
+    for item in input.items.iter().filter(|item| is_selected(item)) {
         let Some(spec) = item.body.profile() else {
             continue;
         };

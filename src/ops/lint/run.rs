@@ -33,6 +33,11 @@ impl LintFiles<'_> {
         self.parse(|request| request.run_with(&revise_findings))
     }
 
+    /// Like [`Self::lint_without_trials`], but may leave out the findings that are no errors.
+    pub(crate) fn list_errors(self) -> LintOutcome {
+        self.parse(|request| request.for_errors().run_with(&revise_findings))
+    }
+
     fn parse(self, run: impl FnOnce(LintRequest<'_>) -> LintOutcome) -> LintOutcome {
         let files =
             [self.input, self.context, self.old].map(|inputs| parse_files(self.sources, inputs));

@@ -9,7 +9,6 @@ use super::suggest::VersionMerge;
 use crate::analysis::messages::image_version;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::grouping::group_by_key;
 use crate::base::memo::Memo;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -139,18 +138,18 @@ pub(super) fn compare_pairs<'t>(
     };
     let accelerated = list_accelerated_types(profiles.old);
     let name = |index: usize| machines.old[index].machine_type.name;
-    let is_inherited_type = |index: usize| machines.old[index].machine_type.is_inherited();
-    let groups = group_by_key((0..machines.old.len()).map(|index| {
-        let key = Revisions::from_fn(|side| {
-            let machine = &machines[side][index];
-            (machine.class, machine.architecture, maps[side].hardware_group(machine))
-        });
-        ((key.old, key.new, accelerated.contains(*name(index))), index)
-    }));
+    let is_inherited_type = |index: usize| machines.old[index].is_inherited();
+    let is_accelerated =
+        |index: usize| !accelerated.is_empty() && accelerated.contains(*name(index));
+    let groups = indexed.old.matcher.classify_machine_types(0..machines.old.len(), |index| {
+        let hardware = Revisions::from_fn(|side| maps[side].hardware_group(&machines[side][index]));
+        (machines.new[index].class, hardware, is_accelerated(index))
+    });
+    let groups = Vec::from_iter(groups.iter().map(|group| &*group.indices));
     let list_own = |members: &[usize]| {
         Vec::from_iter(members.iter().copied().filter(|member| !is_inherited_type(*member)))
     };
-    let own_members = Vec::from_iter(groups.iter().map(|(_, members)| list_own(members)));
+    let own_members = Vec::from_iter(groups.iter().map(|members| list_own(members)));
     let own_versions = profiles.map(EffectiveProfile::list_own_versions).transpose();
     let mut result = PairComparison::default();
     for succession in &successions {
@@ -162,11 +161,12 @@ pub(super) fn compare_pairs<'t>(
             });
         let first_group = result.summary.groups.len();
         let mut differences = Vec::new();
-        for (((_, _, is_accelerated), members), own) in groups.iter().zip(&own_members) {
+        for (&members, own) in groups.iter().zip(&own_members) {
             let compare = || Arc::new(comparer.compare(members[0], succession));
             let pair = if is_shared && is_inherited_type(members[0]) {
                 let (image, version_name) = succession.name;
-                let key = (members[0], *is_accelerated, image_version(image, version_name));
+                let key =
+                    (members[0], is_accelerated(members[0]), image_version(image, version_name));
                 inherited.get_or_compute(key, compare)
             } else {
                 compare()
@@ -192,7 +192,7 @@ pub(super) fn compare_pairs<'t>(
         differences.stable_sort_by_key(|(member, _)| *member);
         result.differences.extend(differences.into_iter().map(|(_, difference)| difference));
     }
-    for ((_, members), own) in groups.iter().zip(&own_members) {
+    for (members, own) in groups.iter().zip(&own_members) {
         let machine = Revisions::both(members[0]);
         let own = own.iter().filter(|member| machines.new[**member].is_usable());
         if own.clone().next().is_some()

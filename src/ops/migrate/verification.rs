@@ -106,7 +106,12 @@ impl VerificationSources {
             settings: &settings,
             budget: &SearchBudget::default(),
         };
-        files.lint_without_trials()
+        // The advice comes from the update.
+        if operation == Operation::Update {
+            files.lint_without_trials()
+        } else {
+            files.list_errors()
+        }
     }
 }
 

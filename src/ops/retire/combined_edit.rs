@@ -124,9 +124,11 @@ impl<'a> CombinedEdit<'_, 'a> {
     /// Returns the edited files. Removes the zones' references to the machine types in `references`.
     fn write(self, references: &HashSet<&str>) -> Option<BTreeMap<FileId, String>> {
         let provider_type = *self.parent.or(self.profile.body.profile())?.provider_type;
-        let extension =
-            ProfileExtension::new(self.profile, provider_type, &self.settings.provider_rules);
-        let provider = extension.map(|extension| extension.provider);
+        let provider = ProfileExtension::find_provider(
+            self.profile,
+            provider_type,
+            &self.settings.provider_rules,
+        );
         let mut editors: BTreeMap<FileId, Vec<ObjectEditor<'_>>> = BTreeMap::new();
         for (item, edits) in self.list_objects() {
             let mut editor = ObjectEditor::new(item)?;

@@ -1,7 +1,5 @@
 //! Computes the cell for a machine type and an image version, in the regions of a table.
 
-use foldhash::{HashMap, HashMapExt as _};
-
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage, RegionalResult};
 use crate::gardener::matching::{
@@ -45,8 +43,8 @@ pub(super) struct CellBuilder<'m, 't> {
     pub style: TableStyle,
     /// A machine type for each key of a row.
     pub representatives: Vec<&'m IndexedMachineType<'m, 't>>,
-    /// The key of each machine type's row, by its name and occurrence.
-    row_keys: HashMap<(&'t str, usize), usize>,
+    /// The key of each machine type's row, by its position.
+    row_keys: Vec<usize>,
 }
 
 impl<'m, 't> CellBuilder<'m, 't> {
@@ -55,10 +53,9 @@ impl<'m, 't> CellBuilder<'m, 't> {
         let indices = Vec::from_iter(0..matcher.machines().len());
         let conflicts = map.group_machines_by_conflicts(&indices);
         let classes = matcher.classify_machine_types(indices, |index| conflicts[index]);
-        let mut row_keys = HashMap::with_capacity(matcher.machines().len());
+        let mut row_keys = vec![0; matcher.machines().len()];
         for (key, class) in classes.iter().enumerate() {
-            let members = class.members().map(|machine| (*machine.machine_type.name, machine.nth));
-            row_keys.extend(members.map(|member| (member, key)));
+            class.indices.iter().for_each(|index| row_keys[*index] = key);
         }
         let representatives = classes.iter().map(|class| class.first).collect();
         Self { matcher, map, style, representatives, row_keys }
@@ -66,7 +63,7 @@ impl<'m, 't> CellBuilder<'m, 't> {
 
     /// Machine types with the same key have the same cells.
     pub(super) fn row_key(&self, machine: &IndexedMachineType<'_, 't>) -> usize {
-        self.row_keys[&(*machine.machine_type.name, machine.nth)]
+        self.row_keys[self.matcher.machines().element_offset(machine).unwrap_or_default()]
     }
 
     /// Builds the cell of a version. An outcome that all regions share replaces the preferred one.

@@ -3,12 +3,11 @@
 use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
 use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
 use crate::ops::table::cells::CellBuilder;
-use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::ranks::{find_range, rank_versions};
 use crate::ops::table::{
     EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions, TableRow,
-    TableStyle, columns, empty_table, list_capabilities, merge_rows,
+    TableStyle, columns, empty_table, list_capabilities,
 };
 
 /// Builds the table of machine types by image versions, or by their flavors.
@@ -88,12 +87,24 @@ pub(super) fn machine_rows<'t>(
     machines: &[&IndexedMachineType<'_, 't>],
     expand: bool,
 ) -> Vec<TableRow<'t>> {
-    let row = |machine: &&IndexedMachineType<'_, 't>| TableRow {
-        usable: is_usable(machine.machine_type.usable.value),
-        architecture: machine.architecture,
-        ..TableRow::new(*machine.machine_type.name, machine.nth, builder.row_key(machine))
-    };
-    merge_rows(machines.iter().map(row), expand)
+    let mut rows: Vec<TableRow<'t>> = Vec::new();
+    let mut positions = Interner::new();
+    for &machine in machines {
+        let key = builder.row_key(machine);
+        let position = positions.intern((key, machine.is_usable()));
+        match rows.get_mut(position).filter(|_| !expand) {
+            Some(row) => {
+                row.names.push(*machine.machine_type.name);
+                row.nth.push(machine.nth);
+            }
+            None => rows.push(TableRow {
+                usable: machine.is_usable(),
+                architecture: machine.architecture,
+                ..TableRow::new(*machine.machine_type.name, machine.nth, key)
+            }),
+        }
+    }
+    rows
 }
 
 /// Creates one column per image, key and classification, so that merging never hides a

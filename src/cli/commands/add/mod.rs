@@ -253,9 +253,9 @@ fn select_targets(
     if !args.all_profiles {
         return Ok(vec![None]);
     }
-    let mut targets = list_edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
-        loaded.selection.includes(item)
-    });
+    let files = parse_files(&loaded.sources, &loaded.primary);
+    let mut targets =
+        list_edit_targets(&Landscape::new(&files), entry, &|item| loaded.selection.includes(item));
     targets.retain(|target| !target.is_namespaced);
     targets.retain(|target| target.is_incomplete || !target.entries.is_empty());
     if targets.is_empty() {

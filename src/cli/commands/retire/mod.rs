@@ -13,7 +13,7 @@ use crate::cli::edits::{
     EditCommand, PendingEdits, Refusals, ReportFormat, expiration_date, focus_inputs,
     landscape_policy,
 };
-use crate::cli::problems::{AnalysisCommand, check_before_editing};
+use crate::cli::problems::{AnalysisCommand, check_and_read};
 use crate::cli::shoots;
 use crate::compare::verdict::Assessment;
 use crate::gardener::matching::NamePattern;
@@ -94,9 +94,14 @@ fn retire_in_landscape(
     edits: &mut PendingEdits,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let is_complete = !check_before_editing(AnalysisCommand::Retire, loaded, io);
     let profile = args.profile_name.as_deref().or(loaded.selection.single_name());
-    let targets = select_targets(args, entry, profile, loaded)?;
+    let mut targets = Vec::new();
+    let is_complete = !check_and_read(AnalysisCommand::Retire, loaded, io, |input| {
+        targets = list_edit_targets(input, entry, &|item| {
+            loaded.selection.includes(item) && profile.is_none_or(|name| item.is_called(name))
+        });
+    });
+    let targets = select_targets(args, entry, targets, loaded)?;
     let mut run = RetireRun {
         args,
         paths,
@@ -278,12 +283,9 @@ fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<
 fn select_targets(
     args: &RetireArgs,
     entry: EntryKey<'_>,
-    profile: Option<&str>,
+    mut targets: Vec<EditTarget>,
     loaded: &LoadedInputs<'_>,
 ) -> CliResult<Vec<Option<EditTarget>>> {
-    let mut targets = list_edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
-        loaded.selection.includes(item) && profile.is_none_or(|name| item.is_called(name))
-    });
     targets.retain(|target| {
         (args.all_profiles && target.is_incomplete) || !target.matching_entries(entry).is_empty()
     });

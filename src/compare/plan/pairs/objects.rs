@@ -18,7 +18,7 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::threads;
 use crate::compare::impact::{
-    self, AffectedPool, CompareOptions, Impact, InheritedArtifacts, ObjectImpact, ProfileRevision,
+    self, AffectedPool, CompareOptions, Impact, InheritedResults, ObjectImpact, ProfileRevision,
     ReferencingShoot, SharedResults,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
@@ -158,7 +158,7 @@ pub(crate) struct ComparedRevisions<'a> {
     pub sources: &'a Sources,
     pub settings: &'a Settings,
     pub options: CompareOptions,
-    pub inherited_artifacts: InheritedArtifacts,
+    pub inherited_results: InheritedResults,
 }
 
 /// The objects that a change concerns.
@@ -422,8 +422,8 @@ impl<'a> ComparedRevisions<'a> {
         let Revisions { old, new } = Revisions::from_fn(|side| {
             ProfileRevision::new(profiles[side], &matchers[side], self.settings.now)
         });
-        let artifacts = Some(&self.inherited_artifacts);
-        let shared = SharedResults { artifacts, ..SharedResults::default() };
+        let inherited = Some(&self.inherited_results);
+        let shared = SharedResults { inherited, ..SharedResults::default() };
         impact::profile_changes(&old, &new, edits, users, shared, self.options)
             .detach(&self.snapshots.new.text)
     }

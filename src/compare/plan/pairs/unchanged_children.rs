@@ -10,7 +10,8 @@ use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    CompareOptions, ProfileRevision, ReferencingShoot, SharedResults, profile_changes,
+    CompareOptions, InheritedResults, ProfileRevision, ReferencingShoot, SharedResults,
+    profile_changes,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::siblings::SiblingResults;
@@ -31,6 +32,7 @@ pub(super) struct Family<'a> {
     /// Each with the edits that reach it.
     children: Vec<(UnchangedChild<'a>, ProfileEdits<'a>)>,
     siblings: SiblingResults<'a>,
+    inherited: InheritedResults,
 }
 
 /// Leaves out a child whose parent is missing in a revision.
@@ -47,7 +49,12 @@ pub(super) fn group_by_parent<'a>(
         let edits = edits.compare_objects(child.items, parents.map(|parent| Some(parent.item)));
         Some((parents.map(|parent| parent.item.object_id()), (child, edits)))
     });
-    let build = |(_, children)| Family { snapshots, children, siblings: SiblingResults::new() };
+    let build = |(_, children)| Family {
+        snapshots,
+        children,
+        siblings: SiblingResults::new(),
+        inherited: InheritedResults::new(),
+    };
     group_by_key(keyed).into_iter().map(build).collect()
 }
 
@@ -81,7 +88,7 @@ impl<'a> Family<'a> {
         let merge = || merge_profiles(child.items, self.snapshots);
         let shared = SharedResults {
             images: self.siblings.find_images(profiles, merge, edits, now),
-            artifacts: None,
+            inherited: Some(&self.inherited),
         };
         let matchers = profiles.map(|effective| Matcher::new(&effective.profile));
         let Revisions { old, new } =

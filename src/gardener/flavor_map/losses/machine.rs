@@ -1,7 +1,7 @@
 //! Compares what one class of machine types runs before and after an edit.
 
 use super::images::{ImageHistory, VersionHistory, Withdrawal};
-use super::{BootFailure, Loss, LossKind};
+use super::{BootFailure, Loss, LossKind, LossScope};
 use crate::base::model::time::Time;
 use crate::base::revisions::{Revisions, Side};
 use crate::gardener::flavor_map::comparison::{MapComparison, MappedPair, PairEffect};
@@ -17,6 +17,7 @@ pub(super) struct ComparedMachine<'c, 'm, 't> {
     pub regions: Vec<&'t str>,
     indices: Revisions<usize>,
     images: &'c [ImageHistory<'t>],
+    has_all_images: &'c dyn Fn(MappedPair) -> bool,
 }
 
 impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
@@ -24,14 +25,14 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         comparison: MapComparison<'c, 'm, 't>,
         indices: Revisions<usize>,
         images: &'c [ImageHistory<'t>],
-        now: Time,
+        LossScope { now, has_all_images, .. }: LossScope<'c>,
     ) -> Self {
         let entries =
             Revisions::from_fn(|side| &comparison.maps[side].matcher.machines()[indices[side]]);
         let map = comparison.maps.new;
         let mut regions = map.regions.clone();
         regions.retain(|region| map.is_offered(entries.new.class, region));
-        Self { comparison, entries, now, regions, indices, images }
+        Self { comparison, entries, now, regions, indices, images, has_all_images }
     }
 
     pub(super) fn list_losses(&self, images: &[&ImageHistory<'t>]) -> Vec<Loss> {
@@ -193,6 +194,9 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
                 return None;
             }
         }
+        if (self.has_all_images)(pairs.new) && self.find_failure(Side::New, version).is_none() {
+            return None;
+        }
         let unserved = self.exclude_served(Side::New, version, &self.regions);
         let mut regions = self.select_formerly_served(version, &unserved);
         if regions.is_empty() {
@@ -304,8 +308,7 @@ impl<'t> FlavorMap<'_, 't> {
     /// Whether a project's own machine types are admitted on a version, and none that it inherits.
     pub(super) fn has_version_only_for_own_types(&self) -> bool {
         let usable = self.matcher.machines().iter().filter(|machine| machine.is_usable());
-        let (inherited, own): (Vec<_>, Vec<_>) =
-            usable.partition(|machine| machine.machine_type.is_inherited());
+        let (inherited, own): (Vec<_>, Vec<_>) = usable.partition(|machine| machine.is_inherited());
         (0..self.matcher.versions().len()).any(|version| {
             own.iter().any(|machine| self.is_admitted(machine, version))
                 && !inherited.iter().any(|machine| self.is_admitted(machine, version))

@@ -75,6 +75,8 @@ pub(crate) struct LossScope<'s> {
     /// Whether a project changes an image. For the other images, its parent answers for the machine
     /// types that it inherits.
     pub is_own_image: &'s dyn Fn(&str) -> bool,
+    /// Whether a pair of the new revision has a provider image in every region. Projects share that.
+    pub has_all_images: &'s dyn Fn(MappedPair) -> bool,
 }
 
 impl Loss {
@@ -119,7 +121,7 @@ impl<'m, 't> MapComparison<'_, 'm, 't> {
             let relevant = if is_own { &all_images } else { &own_images };
             let found = match previous[index] {
                 Some(before) => {
-                    ComparedMachine::new(self, Revisions::new(before, index), &images, scope.now)
+                    ComparedMachine::new(self, Revisions::new(before, index), &images, scope)
                         .list_losses(relevant)
                 }
                 None => self.maps.new.list_unbootable_defaults(class.first, scope.now),
@@ -153,9 +155,8 @@ impl<'m, 't> MapComparison<'_, 'm, 't> {
     /// Whether either revision defines a machine type itself. `previous` is its old index.
     fn is_own_machine_type(self, index: usize, previous: Option<usize>) -> bool {
         let Revisions { old, new } = self.maps;
-        !new.matcher.machines()[index].machine_type.is_inherited()
-            || previous
-                .is_some_and(|before| !old.matcher.machines()[before].machine_type.is_inherited())
+        !new.matcher.machines()[index].is_inherited()
+            || previous.is_some_and(|before| !old.matcher.machines()[before].is_inherited())
     }
 
     /// Groups the usable machine types that have the same losses. `previous` has their old indices.

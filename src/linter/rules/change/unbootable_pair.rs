@@ -44,8 +44,7 @@ pub(crate) fn check_new_profile<'a>(
     let indexed = IndexedProfile::new(profile);
     let map = indexed.build_map(list_regions(&indexed.matcher));
     let machines = indexed.matcher.machines().iter();
-    let own =
-        machines.filter(|machine| machine.is_usable() && !machine.machine_type.is_inherited());
+    let own = machines.filter(|machine| machine.is_usable() && !machine.is_inherited());
     let losses = own.flat_map(|machine| {
         let losses = map.list_unbootable_defaults(machine, now).into_iter();
         losses.map(|loss| (loss, *machine.machine_type.name))

@@ -42,7 +42,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let parent = &family.parent.profile;
     let own = &family.new.uniform;
     // The comparison needs a copy of the parent.
-    let is_inherited = |name| parent.machine_types.iter().any(|entry| *entry.name == name);
+    let is_inherited = |name| parent.machine_types.position(name).is_some();
     let replaces_version = family.extended_images().any(|(_, image, old)| {
         let mut versions =
             image.versions.iter().filter(|version| merge::replaces_parent_version(version));

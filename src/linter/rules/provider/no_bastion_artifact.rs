@@ -49,7 +49,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let name = machine.machine_type.name;
     let version_name = version.version.version();
     // An entirely inherited problem is reported on the parent.
-    if machine.machine_type.is_inherited() && version.version.is_inherited() {
+    if machine.is_inherited() && version.version.is_inherited() {
         return;
     }
     let unavailable: HashSet<&str> =

@@ -64,7 +64,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let affected =
             classes.machines().iter().filter(|class| machine_classes.contains(&class.id));
         let mut members = affected.flat_map(MachineClass::members);
-        if members.any(|machine| machine.machine_type.is_inherited())
+        if members.any(IndexedMachineType::is_inherited)
             && versions.iter().all(|version| state_span(version).is_elsewhere())
         {
             continue;

@@ -148,7 +148,7 @@ fn list_omissions(matcher: &Matcher<'_, '_>) -> Vec<(usize, usize)> {
         .collect();
     let mut omissions = Vec::new();
     for (index, machine) in matcher.machines().iter().enumerate() {
-        if machine.is_usable() && !machine.machine_type.is_inherited() {
+        if machine.is_usable() && !machine.is_inherited() {
             let omitted =
                 relevant.iter().filter(|capability| omits(machine, layout.name(**capability)));
             omissions.extend(omitted.map(|capability| (index, *capability)));

@@ -11,7 +11,7 @@ use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
-use crate::linter::lint::{LintOutcome, lint_with_context};
+use crate::linter::lint::{LintOutcome, LintRequest};
 use crate::ops::migrate::capability_options::CapabilityOptions;
 use crate::ops::migrate::documents::{EditedProfile, FileRevision, index_objects};
 use crate::ops::migrate::failure::{MigrationFailure, describe_error};
@@ -398,7 +398,13 @@ impl MigrationRun<'_> {
         let outcome = batch.findings.get_or_init(|| {
             let batch_files: Vec<_> =
                 batch.locations.iter().map(|(unit, _)| self.documents.inputs[*unit]).collect();
-            lint_with_context(self.documents.sources, &batch_files, &around, &[], self.settings)
+            let sources = self.documents.sources;
+            let files = [&batch_files, &around].map(|inputs| parse_files(sources, inputs));
+            let [input, context] = files.each_ref().map(Vec::from_iter);
+            LintRequest::new(sources, &input, &context, self.settings)
+                .tracing_causes()
+                .for_errors()
+                .run()
         });
         let errors =
             outcome.errors_in_document(self.documents.inputs[input].file, item.document.index);

@@ -209,12 +209,12 @@ fn compare_answers<'p>(
     let selected =
         (0..machines.len()).filter(|index| !excluded.contains(*machines[*index].machine_type.name));
     let classes = matcher.classify_machine_types(selected, |index| {
-        (maps.old.hardware_group(&machines[index]), machines[index].machine_type.is_inherited())
+        (maps.old.hardware_group(&machines[index]), machines[index].is_inherited())
     });
     let mut changes = Vec::new();
     for class in classes {
         let machine = class.indices[0];
-        let is_inherited = skips_inherited && class.first.machine_type.is_inherited();
+        let is_inherited = skips_inherited && class.first.is_inherited();
         let mut changed = Vec::new();
         // The images of which the machine types keep a version that has not expired.
         let mut served = BTreeSet::new();
