@@ -303,8 +303,5 @@ fn object_label(tree: &Tree<'_>, node: NodeId) -> String {
 }
 
 pub(crate) fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
-    match tree.value(tree.get(map, name)?.value) {
-        NodeValue::String(text) => Some(text),
-        _ => None,
-    }
+    tree.string(tree.get(map, name)?.value)
 }

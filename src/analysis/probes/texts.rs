@@ -8,7 +8,7 @@ use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::rendering::{DataExtent, DataFile, TextSelector};
 use crate::base::source::{Source, Sources};
-use crate::base::yaml::{NodeId, NodeKind, Style, Tree, YamlDocument};
+use crate::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
 
 /// The fields of a kustomization that have inline patches.
 const INLINE_PATCHES: [&[&str]; 3] = [
@@ -98,7 +98,7 @@ impl<'s> ParsedData<'s> {
             self.collect_selected(whole, &mut texts);
         }
         // An inline patch can set the values of a release.
-        if !self.data.selectors.is_empty() && self.source.text().contains('|') {
+        if !self.data.selectors.is_empty() {
             for block in self.read_blocks().iter().filter_map(|block| self.read_whole(block)) {
                 self.collect_selected(DataText { is_embedded: true, ..block }, &mut texts);
             }
@@ -155,21 +155,20 @@ impl<'s> ParsedData<'s> {
                     self.collect(DataText { root: entry.value, ..text }, rest, texts);
                 }
             }
-            [] => match tree.node(text.root).kind {
-                NodeKind::Mapping(_) | NodeKind::Sequence(_) => texts.push(text),
-                NodeKind::Scalar { style: Style::Literal, .. } if !text.is_embedded => {
-                    let span = tree.span(text.root);
-                    let blocks = self.read_blocks();
-                    let next = blocks.partition_point(|block| block.span.end <= span.start);
-                    let document = blocks.get(next).filter(|block| block.span.start < span.end);
-                    if let Some(document) = document
-                        && let Some(root) = document.tree.root()
-                    {
-                        texts.push(DataText { document, root, is_embedded: true, ..text });
-                    }
+            [] if matches!(tree.node(text.root).kind, NodeKind::Alias(_)) => {}
+            [] if tree.is_collection(text.root) => texts.push(text),
+            [] if text.is_embedded || tree.find_block(text.root).is_none() => {}
+            [] => {
+                let span = tree.span(text.root);
+                let blocks = self.read_blocks();
+                let next = blocks.partition_point(|block| block.span.end <= span.start);
+                if let Some(document) = blocks.get(next)
+                    && let Some(root) = document.tree.root()
+                    && span.range().contains(&document.tree.span(root).range().start)
+                {
+                    texts.push(DataText { document, root, is_embedded: true, ..text });
                 }
-                NodeKind::Scalar { .. } | NodeKind::Alias(_) => {}
-            },
+            }
         }
     }
 

@@ -153,14 +153,8 @@ fn list_items<'t>(
 /// Capabilities as one line: `architecture: [amd64]`.
 fn format_capabilities(tree: &Tree<'_>, capabilities: NodeId) -> String {
     let format_entry = |entry: crate::base::yaml::MappingEntry| {
-        let values: Vec<&str> = tree
-            .items(entry.value)
-            .iter()
-            .filter_map(|value| match tree.value(*value) {
-                NodeValue::String(text) => Some(text),
-                _ => None,
-            })
-            .collect();
+        let values: Vec<&str> =
+            tree.items(entry.value).iter().filter_map(|value| tree.string(*value)).collect();
         format!("{}: [{}]", tree.key(entry.key), values.join(", "))
     };
     let entries: Vec<String> = tree.entries(capabilities).map(format_entry).collect();

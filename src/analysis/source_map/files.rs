@@ -91,24 +91,21 @@ impl<'s> FileCache<'s> {
         read(&documents.get(next.checked_sub(1)?)?.tree)
     }
 
-    /// Like [`Self::with_tree`], but passes the YAML in a block scalar if `place` is inside one.
+    /// Like [`Self::with_tree`], but passes the YAML in a string if `place` is inside one.
     pub(super) fn with_inner_tree<T>(
         &self,
         place: Place,
         read: impl FnOnce(&Tree<'s>) -> Option<T>,
     ) -> Option<T> {
-        let source = self.sources.get(place.file);
-        if source.text().contains('|') {
-            let blocks = self.parse_derived(source.blocks().text());
-            let contains = |tree: &&Tree<'s>| {
-                let root = tree.root().filter(|root| tree.is_collection(*root));
-                root.is_some_and(|root| tree.span(root).range().contains(&place.span.range().start))
-            };
-            if let Some(tree) = blocks.iter().map(|block| &block.tree).find(contains) {
-                return read(tree);
-            }
+        let blocks = self.parse_derived(self.sources.get(place.file).blocks().text());
+        let contains = |tree: &&Tree<'s>| {
+            let root = tree.root().filter(|root| tree.is_collection(*root));
+            root.is_some_and(|root| tree.span(root).range().contains(&place.span.range().start))
+        };
+        match blocks.iter().map(|block| &block.tree).find(contains) {
+            Some(tree) => read(tree),
+            None => self.with_tree(place, read),
         }
-        self.with_tree(place, read)
     }
 
     pub(super) fn lines(&self, file: FileId) -> Rc<ChangedLines<'s>> {

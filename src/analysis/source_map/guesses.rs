@@ -32,13 +32,10 @@ impl Guess {
         !self.fit.is_in_other_kind && !self.fit.is_in_other_item
     }
 
-    pub(super) fn score(self) -> i32 {
-        self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key)
-    }
-
     /// Higher is more likely. If a change edits the value, its origin is on a changed line.
     pub(crate) fn rank(self, is_edited: bool) -> impl Ord + Copy {
-        (self.is_plausible(), is_edited && self.is_edited, self.score())
+        let score = self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key);
+        (self.is_plausible(), is_edited && self.is_edited, score)
     }
 }
 
@@ -66,6 +63,13 @@ pub(super) fn list_in_file(
     guesses
 }
 
+/// Combines the guesses of several inputs, most likely first.
+pub(super) fn rank_guesses(by_file: impl Iterator<Item = Vec<Guess>>) -> Vec<Guess> {
+    let mut guesses = Vec::from_iter(by_file.flatten());
+    guesses.stable_sort_by_key(|guess| Reverse(guess.rank(false)));
+    guesses
+}
+
 /// The inputs of a renderer, with the edits made so far.
 pub(crate) struct EditedInputs {
     indexes: Vec<(FileId, SourceIndex)>,
@@ -78,11 +82,6 @@ impl EditedInputs {
 
     /// Lists the possible origins of a key or value, most likely first.
     pub(crate) fn list_guesses(&self, value: &RenderedValue<'_>) -> Vec<Guess> {
-        let mut guesses = Vec::new();
-        for (file, index) in &self.indexes {
-            guesses.extend(list_in_file(*file, index, value));
-        }
-        guesses.stable_sort_by_key(|guess| Reverse(guess.rank(false)));
-        guesses
+        rank_guesses(self.indexes.iter().map(|(file, index)| list_in_file(*file, index, value)))
     }
 }

@@ -1,13 +1,11 @@
 //! Chooses the line in a renderer's inputs that a rendered value comes from.
 
-use std::cmp::Reverse;
 use std::path::Path;
 
 use super::files::FileCache;
-use super::guesses::{Guess, SAME_KEY_SCORE, list_in_file};
+use super::guesses::{Guess, SAME_KEY_SCORE, list_in_file, rank_guesses};
 use super::index::SourceScalar;
 use super::rendered_value::{QUOTES, RenderedValue, Word};
-use crate::base::sort::StableSort as _;
 use crate::base::source::rendering::{DataExtent, DataFile};
 use crate::base::source::{FileChange, FileId, Place, Source, Span};
 
@@ -97,12 +95,8 @@ impl<'c, 's> OriginSearch<'c, 's> {
         let mut files = self.inputs.clone();
         files.extend(data.filter(|data| data.extent != DataExtent::Input).map(|data| data.file));
         files.retain(|file| !self.is_template(*file) && !self.is_chart_metadata(*file));
-        let mut guesses = Vec::new();
-        for file in files {
-            guesses.extend(list_in_file(file, &self.files.index(file), value));
-        }
-        guesses.stable_sort_by_key(|guess| Reverse(guess.rank(false)));
-        let places = guesses.into_iter().map(|guess| guess.place);
+        let list = |file: FileId| list_in_file(file, &self.files.index(file), value);
+        let places = rank_guesses(files.into_iter().map(list)).into_iter().map(|guess| guess.place);
         let is_line = |place: &Place| !self.files.sources.slice(*place).contains('\n');
         places.filter(is_line).take(MAX_GUESSES).collect()
     }

@@ -10,6 +10,7 @@ use crate::analysis::probes::markers::render_marked_guesses;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::rendering::MarkedOutput;
 use crate::base::source::{Place, Span};
+use crate::base::yaml::Tree;
 
 /// A value is tried first, then its key, and then the entry that has it.
 const MAX_LEVELS: usize = 3;
@@ -140,21 +141,35 @@ impl<'s> SourceMap<'s> {
             }
             None
         });
+        let is_overridden = |origin| self.has_overridden_value(origin, start);
         if let Some(place) = confirmed {
-            return Some(FindingOrigin { place, is_guess: false });
+            return (!is_overridden(place)).then_some(FindingOrigin { place, is_guess: false });
         }
         let outer = self.find_outer(place);
         let only = self.search(outer, outer.file, |search, path| search.find_only(path.last()?));
-        let origin = only.or(likely).filter(|origin| !refuted.contains(origin))?;
+        let origin = only
+            .or(likely)
+            .filter(|origin| !refuted.contains(origin) && !is_overridden(*origin))?;
         Some(FindingOrigin { place: origin, is_guess: only.is_none() })
+    }
+
+    /// Whether `origin` is the key of the `rendered` value, but has a value that does not arrive there.
+    fn has_overridden_value(&self, origin: Place, rendered: Place) -> bool {
+        let key = self.find_key(rendered).filter(|key| *key != rendered);
+        let value = self.find_value(origin);
+        key.is_some_and(|key| self.sources.slice(key) == self.sources.slice(origin))
+            && value != origin
+            && self.try_guesses(rendered, &[value], Effort::Strings) == Err(vec![value])
+    }
+
+    fn find_key(&self, place: Place) -> Option<Place> {
+        let find = |tree: &Tree<'_>| Some(tree.span(*tree.locate(place.span.start)?.keys.last()?));
+        Some(Place { span: self.files.with_tree(place, find)?, ..place })
     }
 
     /// Returns the place at which a template spells out the key at `place`, or that of the value there.
     pub(super) fn find_template_key(&self, place: Place, effort: Effort) -> Option<Place> {
-        let span = self.files.with_tree(place, |tree| {
-            Some(tree.span(*tree.locate(place.span.start)?.keys.last()?))
-        })?;
-        let key = Place { span, ..place };
+        let key = self.find_key(place)?;
         self.try_guesses(key, &self.list_literals(key), effort).ok()
     }
 

@@ -59,10 +59,7 @@ impl<'t> LocatedValue<'t> {
     }
 
     fn read_string(self, key: &str) -> Option<&'t str> {
-        match self.tree.value(self.tree.get(self.node, key)?.value) {
-            NodeValue::String(text) => Some(text),
-            _ => None,
-        }
+        self.tree.string(self.tree.get(self.node, key)?.value)
     }
 
     pub(crate) fn is_collection(self) -> bool {

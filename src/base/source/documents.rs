@@ -23,7 +23,7 @@ impl Source {
 
     /// Returns the result of [`yaml::isolate_blocks`] as a source of its own.
     pub(crate) fn blocks(&self) -> &Self {
-        let isolate = || Box::new(Self::new("", yaml::isolate_blocks(self.text())));
-        self.parsed.blocks.get_or_init(isolate)
+        let isolate = || yaml::isolate_blocks(self.text(), &self.read_documents());
+        self.parsed.blocks.get_or_init(|| Box::new(Self::new("", isolate())))
     }
 }

@@ -192,6 +192,14 @@ impl Tree<'_> {
         self.entries(id).map(|entry| (self.key(entry.key), entry)).collect()
     }
 
+    /// Returns `None` for a value of any other type.
+    pub(crate) fn string(&self, id: NodeId) -> Option<&str> {
+        match self.value(id) {
+            NodeValue::String(text) => Some(text),
+            _ => None,
+        }
+    }
+
     /// Whether a node is a map, a list, or an alias of one.
     pub(crate) fn is_collection(&self, id: NodeId) -> bool {
         matches!(self.value(id), NodeValue::Mapping | NodeValue::Sequence)

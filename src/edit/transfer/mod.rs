@@ -197,7 +197,7 @@ impl Transfer<'_> {
         {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let origins = finder.list_origins(change);
-            let mut preferred = values::list_renamed_references(change, &finder, &origins);
+            let mut preferred = values::list_renamed_strings(change, &finder, &origins);
             preferred.extend(operations::list_removals(change, documents));
             let candidates =
                 preferred.into_iter().chain(origins.into_iter().filter_map(|origin| {

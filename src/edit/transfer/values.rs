@@ -3,7 +3,7 @@
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::base::yaml::{NodeId, Tree};
 use crate::edit::fragment::{Fragment, FragmentEntry};
 use crate::edit::scalar::quote_like;
 use crate::edit::transfer::changes::{Change, ManifestPair, Operation, list_paths};
@@ -40,17 +40,10 @@ impl<'t> ReplacedValue<'t> {
         let entry = current.get(change.ancestors.last()?.1, key)?;
         Some(Self {
             node: entry.value,
-            old: read_string(current, entry.value)?,
-            new: read_string(intended, intended.get(map, key)?.value)?,
+            old: current.string(entry.value)?,
+            new: intended.string(intended.get(map, key)?.value)?,
             pointer: FieldPath::at(current, current.span(entry.key).start).to_pointer(),
         })
-    }
-}
-
-fn read_string<'t>(tree: &'t Tree<'_>, node: NodeId) -> Option<&'t str> {
-    match tree.value(node) {
-        NodeValue::String(text) => Some(text),
-        _ => None,
     }
 }
 
@@ -96,25 +89,30 @@ impl Transfer<'_> {
     }
 }
 
-/// Returns the edits for an image reference that the source has under another key, as in
-/// `aws: {eu-west-1: ami-1}`, most likely first. `origins` are those of the rendered map.
-pub(super) fn list_renamed_references(
+/// Returns the edits for a string that the source has under another key, most likely first: an image
+/// reference as in `aws: {eu-west-1: ami-1}`, or the `value` of an operation with the path of the
+/// field. `origins` are those of the rendered map.
+pub(super) fn list_renamed_strings(
     change: &Change<'_>,
     finder: &OriginFinder<'_>,
     origins: &[Origin],
 ) -> Vec<(Origin, Edit)> {
-    let value = ReplacedValue::from_change(change)
-        .filter(|value| value.pointer.starts_with("/spec/providerConfig/"));
-    let (Some(value), Operation::Set { key, .. }) = (value, &change.operation) else {
+    let Some((value, key)) = ReplacedValue::from_change(change).zip(change.field()) else {
         return Vec::new();
     };
-    let has_same_key = |origin: &Origin| {
-        string_field(finder.documents[origin.document].tree(), origin.node, key) == Some(value.old)
+    let has_field = |document: usize, map: NodeId, key: &str, text: &str| {
+        string_field(finder.documents[document].tree(), map, key) == Some(text)
     };
-    if origins.iter().any(has_same_key) {
-        return Vec::new();
-    }
-    list_equal_strings(change, finder, &value)
+    let is_reference = value.pointer.starts_with("/spec/providerConfig/")
+        && !origins.iter().any(|origin| has_field(origin.document, origin.node, key, value.old));
+    let is_operation = |origin: Origin| {
+        let tree = finder.documents[origin.document].tree();
+        let map = *tree.locate(tree.span(origin.node).start)?.collections.first()?;
+        Some(has_field(origin.document, map, "path", &value.pointer))
+    };
+    let mut edits = list_equal_strings(change, finder, &value);
+    edits.retain(|(origin, _)| is_reference || is_operation(*origin) == Some(true));
+    edits
 }
 
 /// Returns the edits for a string that a template takes from anywhere in the values, as in
@@ -125,7 +123,7 @@ pub(super) fn list_inserted_strings(
 ) -> Vec<(Origin, Edit)> {
     let tree = change.current;
     let is_unique = |value: &ReplacedValue<'_>| {
-        tree.ids().all(|node| node == value.node || read_string(tree, node) != Some(value.old))
+        tree.ids().all(|node| node == value.node || tree.string(node) != Some(value.old))
     };
     let value = ReplacedValue::from_change(change).filter(is_unique);
     value.map(|value| list_equal_strings(change, finder, &value)).unwrap_or_default()
@@ -139,7 +137,7 @@ fn list_equal_strings(
     let mut edits = Vec::new();
     for origin in finder.list_scalars(change.current, value.node) {
         let document = &finder.documents[origin.document];
-        if read_string(document.tree(), origin.node) == Some(value.old) {
+        if document.tree().string(origin.node) == Some(value.old) {
             edits.push((origin, document.layout().replace_string(origin.node, value.new)));
         }
     }

@@ -7,7 +7,7 @@ use super::fields::{EnclosingNode, enclosing_nodes};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::model::schema::{Shape, Type};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeKind, NodeValue, Tree};
+use crate::base::yaml::{NodeKind, Tree};
 
 /// The line under the cursor.
 #[derive(Clone, Copy)]
@@ -181,10 +181,7 @@ fn list_strings<'t>(
     tree.items(list.node)
         .iter()
         .filter(|node| is_wanted(tree.span(**node)))
-        .filter_map(|node| match tree.value(*node) {
-            NodeValue::String(text) => Some(text),
-            _ => None,
-        })
+        .filter_map(|node| tree.string(*node))
         .collect()
 }
 

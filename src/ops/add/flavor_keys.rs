@@ -6,7 +6,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::secrets::mask_cell;
-use crate::base::yaml::NodeValue;
 use crate::gardener::capability::ARCHITECTURE;
 
 pub(super) const FLAVORS: &str = "capabilityFlavors";
@@ -35,10 +34,8 @@ pub(super) fn read_flavor_key(
         tree.get(node?, "capabilities")
     });
     let read_values = |list| {
-        let values = tree.items(list).iter().filter_map(|value| match tree.value(*value) {
-            NodeValue::String(text) => Some(text.to_owned()),
-            _ => None,
-        });
+        let values =
+            tree.items(list).iter().filter_map(|value| tree.string(*value).map(str::to_owned));
         values.collect()
     };
     let entries = capabilities.into_iter().flat_map(|map| tree.entries(map.value));

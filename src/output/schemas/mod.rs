@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::schema::{ROOTS, Shape, Type, root};
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::base::yaml::{NodeId, Tree};
 use crate::gardener::provider;
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::part::CONFIG_KIND;
@@ -137,10 +137,7 @@ fn config_kinds() -> impl Iterator<Item = ConfigKind> {
 /// Looks up the type of a provider configuration by its `apiVersion` and `kind`.
 #[must_use]
 pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Type> {
-    let text = |name: &str| match tree.value(tree.get(node, name)?.value) {
-        NodeValue::String(text) => Some(text),
-        _ => None,
-    };
+    let text = |name: &str| tree.string(tree.get(node, name)?.value);
     let api_version = text("apiVersion")?;
     let kind = text("kind")?;
     config_kinds()
