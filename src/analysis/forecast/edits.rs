@@ -193,7 +193,7 @@ impl<'a> ProfileEdits<'a> {
                 _ => self.is_global = true,
             }
         }
-        // They no longer matter, and each child copies them.
+        // A global edit concerns all names. Clearing them saves a copy for each child.
         if self.is_global {
             self.names.clear();
         }

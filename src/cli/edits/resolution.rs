@@ -46,7 +46,7 @@ pub(in crate::cli) struct SourceEditError {
 pub(in crate::cli) enum Cause {
     /// The manifest is part of another object.
     Embedded,
-    /// No edit of the source files produces the change. Has the line that stands in the way.
+    /// No edit of the source files produces the change. The string is the location to edit by hand.
     Untraceable(TransferObstacle, String),
     /// The edit also changes another manifest, in this landscape.
     SideEffect(Option<String>),
@@ -60,7 +60,7 @@ pub(in crate::cli) enum Cause {
     Render,
 }
 
-/// It is not empty.
+/// The reasons why an edit is refused. There is at least one.
 type Refusal = Vec<SourceEditError>;
 
 fn refuse(cause: Cause, message: impl Into<String>) -> Refusal {

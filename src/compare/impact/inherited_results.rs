@@ -33,7 +33,7 @@ impl InheritedResults {
         }
     }
 
-    /// Returns the machine types of a child's parent that are `is_changed`. Returns `None` for a
+    /// Returns the parent's machine types for which `is_changed` is true. Returns `None` for a
     /// CloudProfile, and if the parent repeats a name.
     pub(super) fn list_changed_machine_types(
         &self,

@@ -187,7 +187,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         }
         for (expiring, groups) in timeline.expiring.iter().zip(groups) {
             for ((in_place, failure, kubernetes), mut machines) in groups {
-                // It consists of a few sorted runs.
+                // The list consists of a few sorted runs, which a stable sort merges quickly.
                 machines.sort();
                 dead_ends.push(DeadEndVersion {
                     on: StuckOn::Image {

@@ -106,7 +106,7 @@ impl VerificationSources {
             settings: &settings,
             budget: &SearchBudget::default(),
         };
-        // The advice comes from the update.
+        // Warnings are reported only for the update.
         if operation == Operation::Update {
             files.lint_without_trials()
         } else {

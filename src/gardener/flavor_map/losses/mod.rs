@@ -75,7 +75,7 @@ pub(crate) struct LossScope<'s> {
     /// Whether a project changes an image. For the other images, its parent answers for the machine
     /// types that it inherits.
     pub is_own_image: &'s dyn Fn(&str) -> bool,
-    /// Whether a pair of the new revision has a provider image in every region. Projects share that.
+    /// Whether a pair of the new revision has a provider image in every region.
     pub has_all_images: &'s dyn Fn(MappedPair) -> bool,
 }
 

@@ -18,9 +18,9 @@ const RANDOM_FUNCTIONS: [&str; 10] = [
     "shuffle",
 ];
 
-/// Reads whether a second render is worth its time. Only that render shows which fields vary.
+/// Returns whether a file calls a function whose result varies. A second render shows which fields do.
 pub(crate) fn find_volatility(tree: &FileTree, path: &str) -> Volatility {
-    // An archive counts without a look, since that only costs one more render.
+    // An archive is not searched. Treating it as random costs one more render.
     if path.ends_with(".tgz") {
         return Volatility::Random;
     } else if is_documentation(path) {
