@@ -105,8 +105,8 @@ impl FileEdits {
         if source.embedding.is_some() && !loaded.reader.renders() {
             return Err(refuse_embedded(source));
         }
-        let preview = LandscapePreview::new(&loaded.reader, source, &io.cwd)?;
-        let renderer = EditVerifier { preview: &preview, sources: &loaded.sources, io };
+        let preview = LandscapePreview::new(&loaded.reader, source, io)?;
+        let renderer = EditVerifier { preview: &preview, sources: &loaded.sources };
         plain.add_source_edits(&renderer, plans, &leaders)
     }
 
@@ -133,11 +133,11 @@ impl FileEdits {
     /// Returns these edits of plain manifests, with those that produce the `leaders`' rendered ones.
     fn add_source_edits(
         &self,
-        renderer: &EditVerifier<'_, '_>,
+        renderer: &EditVerifier<'_>,
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
     ) -> Result<Self, Refusal> {
-        let names = renderer.preview.names(renderer.io)?;
+        let names = renderer.preview.names()?;
         match self.transfer_and_verify(renderer, plans, leaders, &names, NewSections::Anywhere) {
             // A new section that does not suit all landscapes may fit into their own files.
             Err(error)
@@ -155,7 +155,7 @@ impl FileEdits {
     /// Makes one attempt at [`Self::add_source_edits`]. `names` are those of all landscapes.
     fn transfer_and_verify(
         &self,
-        renderer: &EditVerifier<'_, '_>,
+        renderer: &EditVerifier<'_>,
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
         names: &[Option<String>],
@@ -199,7 +199,7 @@ impl FileEdits {
     /// Edits the source files of the rendered `file`, and records the descriptions and warnings.
     fn transfer(
         &mut self,
-        renderer: &EditVerifier<'_, '_>,
+        renderer: &EditVerifier<'_>,
         (loaded, edits): &LandscapeEdits<'_>,
         file: FileId,
         sections: NewSections,
@@ -218,20 +218,19 @@ impl FileEdits {
             sources,
             inputs: &inputs,
             intended: intended.text(),
-            manifest: intended,
+            manifest: loaded.sources.get(file),
             kept_comments: edits.kept_comments,
             models: &[],
         };
         let name = loaded.landscape();
-        if let Err(error) = self.edit_inputs(renderer, name, transfer, sections) {
-            if edits.models.is_empty() {
-                return Err(error);
-            }
+        let mut result = self.edit_inputs(renderer, name, transfer, sections);
+        if result.is_err() && !edits.models.is_empty() {
             // A promoted entry may have another shape than its neighbors.
             self.texts.clone_from(&before);
             let copying = Transfer { models: &edits.models, ..transfer };
-            self.edit_inputs(renderer, name, copying, sections).or(Err(error))?;
+            result = self.edit_inputs(renderer, name, copying, sections);
         }
+        result?;
         let changed = self.list_changed_files(&before, &inputs);
         if !changed.is_empty() {
             self.describe(&edits.descriptions[&file]);
@@ -248,7 +247,7 @@ impl FileEdits {
     /// Edits `inputs` until a manifest of the landscape `name` is rendered as `intended`.
     fn edit_inputs(
         &mut self,
-        renderer: &EditVerifier<'_, '_>,
+        renderer: &EditVerifier<'_>,
         name: Option<&str>,
         transfer: Transfer<'_>,
         sections: NewSections,
@@ -290,7 +289,7 @@ impl FileEdits {
     /// Compares a landscape before and after the edit. `plain` holds the edits of plain manifests.
     fn verify(
         &mut self,
-        renderer: &EditVerifier<'_, '_>,
+        renderer: &EditVerifier<'_>,
         name: Option<&str>,
         plans: &[LandscapeEdits<'_>],
         plain: &FileTexts,
@@ -399,11 +398,11 @@ fn explain_difference(
     refuse(Cause::Conflict, format!("the landscapes share {location}, but {need}"))
 }
 
-impl EditVerifier<'_, '_> {
+impl EditVerifier<'_> {
     /// Returns the `inputs` of the landscape `name` that no other one reads.
     fn list_unshared_inputs(&self, name: Option<&str>, inputs: &[FileId]) -> Vec<FileId> {
         let mut unshared = inputs.to_vec();
-        for (other, landscape) in &self.preview.users(self.io).landscapes {
+        for (other, landscape) in &self.preview.users().landscapes {
             let is_shared =
                 |file: &FileId| self.preview.is_input(landscape, self.sources.get(*file));
             unshared.retain(|file| other.as_deref() == name || !is_shared(file));

@@ -9,7 +9,7 @@ use crate::analysis::embedded::wrappers::list_wrappers;
 use crate::base::model::object::GROUP;
 use crate::base::source::Sources;
 use crate::edit::{FileTexts, changed_paths, first_difference, renamed_paths};
-use crate::host::{CliResult, Io};
+use crate::host::CliResult;
 use crate::input::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
 
 /// What an edit may do to a manifest.
@@ -35,10 +35,9 @@ pub(in crate::cli) struct ManifestDifference {
 }
 
 #[derive(Clone, Copy)]
-pub(in crate::cli) struct EditVerifier<'a, 'io> {
+pub(in crate::cli) struct EditVerifier<'a> {
     pub preview: &'a LandscapePreview<'a>,
     pub sources: &'a Sources,
-    pub io: &'a Io<'io>,
 }
 
 /// A landscape before and after an edit.
@@ -50,14 +49,14 @@ pub(in crate::cli) struct EditedLandscape<'a> {
     pub texts: &'a FileTexts,
 }
 
-impl EditVerifier<'_, '_> {
+impl EditVerifier<'_> {
     pub(in crate::cli) fn render(
         self,
         name: Option<&str>,
         texts: &FileTexts,
     ) -> CliResult<RenderedLandscape> {
         let edited = texts.iter().map(|(file, text)| (self.sources.get(*file), text.as_str()));
-        self.preview.render(name, edited, self.io)
+        self.preview.render(name, edited)
     }
 
     /// Returns a manifest with the checksums and the random fields of the `intended` text.
@@ -72,7 +71,7 @@ impl EditVerifier<'_, '_> {
         if text == intended {
             return text;
         }
-        self.preview.find_random_output(name, self.io).fields.restore(intended, &text)
+        self.preview.find_random_output(name).fields.restore(intended, &text)
     }
 
     /// Returns the names of the manifests in which a checksum changes. `expect` gets a key.
@@ -110,13 +109,13 @@ impl EditVerifier<'_, '_> {
             if find_field(&new).is_none() {
                 continue;
             }
-            let random = self.preview.find_random_output(name, self.io);
+            let random = self.preview.find_random_output(name);
             let new = random.fields.restore(intended, &new);
             let Some(field) = find_field(&new) else { continue };
             if matches!(expectation, Expectation::Unchanged) {
                 let is_foreign = !old.contains(GROUP);
                 if differs_only_in_manifests(old, &new)
-                    || is_foreign && random.manifests.contains(key)
+                    || is_foreign && random.manifests.contains(source.path())
                 {
                     continue;
                 }
@@ -138,7 +137,7 @@ impl EditVerifier<'_, '_> {
     /// Whether a manifest changes only in what a deployer renders the others of the landscape with.
     fn changes_only_inputs(self, landscape: EditedLandscape<'_>, key: &str) -> bool {
         let EditedLandscape { before, after, .. } = landscape;
-        let users = self.preview.users(self.io);
+        let users = self.preview.users();
         users.differs_only_in_inputs(before.text(key), after.text(key))
             && users.find_changed_destination(before, after).is_none()
     }
@@ -155,6 +154,10 @@ fn find_unintended_field(old: &str, new: &str, intended: &str) -> Option<String>
     }
     let missing = changed_paths(old, intended);
     let mut wrong = changed_paths(new, intended);
+    // A chart that sorts a list moves a renamed entry, which then looks like a new one.
+    if wrong.is_empty() {
+        return None;
+    }
     // Under its right name, a field can show a second mistake.
     let renamed = renamed_paths(old, new);
     wrong.retain(|field| !renamed.contains(field));

@@ -134,7 +134,7 @@ impl<'a> LandscapeFixes<'a> {
         }
         let manifests: Vec<_> = rendered.iter().map(|file| self.describe_manifest(*file)).collect();
         let transferred = preview.map_err(CliError::to_string).and_then(|preview| {
-            let users = FixUsers::new(self.loaded, intentions, preview, io);
+            let users = FixUsers::new(self.loaded, intentions, preview);
             transfer_fixes(&users, manifests, texts.clone()).map_err(|error| error.to_string())
         });
         match transferred {

@@ -24,7 +24,7 @@ pub(super) fn find_side_effects(
         let mut batch: Vec<FileId> = files
             .extract_if(.., |file| *file == first || preview.contains(fixed.get(*file)))
             .collect();
-        let users = FixUsers::new(loaded, intentions, &preview, io);
+        let users = FixUsers::new(loaded, intentions, &preview);
         for &file in &batch {
             let effect = find_other_landscape(&users, fixed, file)
                 .or_else(|| users.find_unrendered_user(file));
@@ -44,11 +44,7 @@ pub(super) fn find_side_effects(
 }
 
 /// A landscape that has the same manifest changes with it, which needs no rendering.
-fn find_other_landscape(
-    users: &FixUsers<'_, '_>,
-    fixed: &Sources,
-    file: FileId,
-) -> Option<SideEffect> {
+fn find_other_landscape(users: &FixUsers<'_>, fixed: &Sources, file: FileId) -> Option<SideEffect> {
     let owner = users.find_owner(file);
     let source = users.sources.get(file);
     let agrees = |name| {
@@ -63,11 +59,7 @@ fn find_other_landscape(
     })
 }
 
-fn try_files(
-    users: &FixUsers<'_, '_>,
-    fixed: &Sources,
-    files: &[FileId],
-) -> Result<(), SideEffect> {
+fn try_files(users: &FixUsers<'_>, fixed: &Sources, files: &[FileId]) -> Result<(), SideEffect> {
     let texts = files.iter().map(|file| (*file, fixed.get(*file).text().to_owned())).collect();
     let list_exempt = |name: Option<&str>| {
         let owned_files = files.iter().filter(|file| {

@@ -35,40 +35,33 @@ pub(super) fn open_preview<'a>(
     io: &Io<'_>,
 ) -> CliResult<LandscapePreview<'a>> {
     let LoadedInputs { reader, sources, .. } = landscapes[0];
-    let mut preview = LandscapePreview::new(reader, sources.get(manifest), &io.cwd)?;
+    let mut preview = LandscapePreview::new(reader, sources.get(manifest), io)?;
     let files: Vec<_> = files.into_iter().map(|file| sources.get(file)).collect();
     let inputs = landscapes.iter().flat_map(|loaded| loaded.all());
     let inputs: Vec<_> = inputs.map(|input| sources.get(input.file)).collect();
-    preview.find_users(&files, &inputs, io)?;
+    preview.find_users(&files, &inputs)?;
     Ok(preview)
 }
 
 /// The users of the edited files, as the fixes of one landscape see them.
-pub(super) struct FixUsers<'a, 'io> {
+pub(super) struct FixUsers<'a> {
     intentions: &'a Intentions<'a>,
     pub sources: &'a Sources,
-    pub verifier: EditVerifier<'a, 'io>,
+    pub verifier: EditVerifier<'a>,
     users: &'a FileUsers,
     /// The name of the landscape that the command has loaded.
     selected: Option<&'a str>,
 }
 
-impl<'a, 'io> FixUsers<'a, 'io> {
+impl<'a> FixUsers<'a> {
     pub(super) fn new(
         loaded: &'a LoadedInputs<'a>,
         intentions: &'a Intentions<'a>,
         preview: &'a LandscapePreview<'a>,
-        io: &'a Io<'io>,
     ) -> Self {
         let sources = &loaded.sources;
-        let verifier = EditVerifier { preview, sources, io };
-        Self {
-            intentions,
-            sources,
-            verifier,
-            users: preview.users(io),
-            selected: loaded.landscape(),
-        }
+        let verifier = EditVerifier { preview, sources };
+        Self { intentions, sources, verifier, users: preview.users(), selected: loaded.landscape() }
     }
 
     /// Returns what the fixes of another landscape make of its manifests, if that is being fixed too.

@@ -241,6 +241,11 @@ impl FileTree {
         }
     }
 
+    /// Returns the ID of a file whose contents are exactly those that git stores under it.
+    pub(crate) fn find_object_id(&self, path: &str) -> Option<&str> {
+        self.entries.get(path).filter(|entry| entry.filter_path.is_none())?.id.as_deref()
+    }
+
     /// Reads a file as it would be checked out.
     pub(crate) fn read(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
         self.read_up_to(path, self.max_file_size)

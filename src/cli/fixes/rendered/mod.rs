@@ -44,7 +44,7 @@ pub(super) struct TransferredFixes {
 
 /// Edits the source files of `targets`, starting from the edits so far in `texts`.
 pub(super) fn transfer_fixes(
-    users: &FixUsers<'_, '_>,
+    users: &FixUsers<'_>,
     mut targets: Vec<FixTarget<'_>>,
     texts: FileTexts,
 ) -> CliResult<TransferredFixes> {
@@ -83,8 +83,8 @@ pub(super) fn transfer_fixes(
     })
 }
 
-struct SourceEditor<'a, 'io> {
-    users: &'a FixUsers<'a, 'io>,
+struct SourceEditor<'a> {
+    users: &'a FixUsers<'a>,
     landscape: Option<&'a str>,
     /// The fixed manifests by key.
     intended: HashMap<String, &'a str>,
@@ -96,7 +96,7 @@ struct SourceEditor<'a, 'io> {
     current: RenderedLandscape,
 }
 
-impl SourceEditor<'_, '_> {
+impl SourceEditor<'_> {
     fn render(&self, texts: &FileTexts) -> Option<RenderedLandscape> {
         let mut landscape = self.users.verifier.render(self.landscape, texts).ok()?;
         landscape.restore_keys(&self.current);

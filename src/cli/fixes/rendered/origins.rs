@@ -11,7 +11,7 @@ use crate::base::source::{FileId, Place, Source, Span};
 use crate::cli::fixes::unfixed::UnfixedField;
 use crate::edit::{FileTexts, SourceEdit, first_difference};
 
-impl SourceEditor<'_, '_> {
+impl SourceEditor<'_> {
     /// Replaces the keys and values that the findings of `targets` show.
     pub(super) fn edit_origins(
         &mut self,

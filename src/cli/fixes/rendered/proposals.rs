@@ -15,7 +15,7 @@ pub(super) struct Proposal {
     pub goals: Vec<usize>,
 }
 
-impl SourceEditor<'_, '_> {
+impl SourceEditor<'_> {
     /// Keeps the proposals that achieve a goal and do no harm. Returns the goals whose proposal works,
     /// but does harm. `is_achieved` gets the landscape before and after an edit.
     pub(super) fn try_proposals(

@@ -38,7 +38,7 @@ fn propose(proposals: &mut Vec<Proposal>, edit: SourceEdit, version: usize) {
 
 /// Writes the versions of `targets`, and returns those that remain by manifest.
 pub(super) fn write_versions(
-    editor: &mut SourceEditor<'_, '_>,
+    editor: &mut SourceEditor<'_>,
     targets: &[&FixTarget<'_>],
 ) -> BTreeMap<FileId, Vec<UnfixedField>> {
     let mut versions = Vec::new();
@@ -70,12 +70,12 @@ pub(super) fn write_versions(
 /// A file and a line in it.
 type SourceLine = (FileId, usize);
 
-struct VersionPass<'p, 'a, 'io> {
-    editor: &'p mut SourceEditor<'a, 'io>,
+struct VersionPass<'p, 'a> {
+    editor: &'p mut SourceEditor<'a>,
     versions: &'p [Version<'p>],
 }
 
-impl VersionPass<'_, '_, '_> {
+impl VersionPass<'_, '_> {
     /// Tries the origins of each version, most likely first. Returns those that are shared.
     fn run(&mut self) -> HashMap<usize, (SourceLine, SideEffect)> {
         let mut shared = HashMap::new();

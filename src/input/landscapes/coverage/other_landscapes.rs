@@ -22,7 +22,10 @@ pub(crate) fn list_changed_landscapes(
     Revisions { mut old, new }: Revisions<LandscapeSettings<'_>>,
     selected: &str,
 ) -> Vec<String> {
-    let Some(base) = original.base_revision() else {
+    let mut sources = Sources::default();
+    let cache = original.cache.with_inventories();
+    let mut loader = original.snapshot().open(original.head, &mut sources, cache);
+    let Some(base) = loader.base_revision() else {
         return Vec::new();
     };
     if new.landscapes.is_empty()
@@ -33,8 +36,6 @@ pub(crate) fn list_changed_landscapes(
     if old.landscapes.is_empty() {
         old = new;
     }
-    let mut sources = Sources::default();
-    let mut loader = original.fork(original.head, &mut sources, original.cache.for_probes());
     let all = old.landscapes.iter().chain(new.landscapes);
     let names: BTreeSet<&String> = all.map(|landscape| &landscape.name).collect();
     let is_changed = |name: &&String| {

@@ -1,12 +1,13 @@
 //! Splits the change of a values file, patch or deployer object into edits of single keys and items.
 
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 use std::mem::discriminant;
 use std::ops::Range;
 
 use serde_json::Value;
 
+use crate::base::pairing::{number_repeats, pair_by_key};
 use crate::input::landscapes::files::data_patches::{NodePatch, write_patched};
 use crate::input::landscapes::files::data_tree::{DataNode, Shape};
 
@@ -259,25 +260,20 @@ fn is_comparable(old: &DataNode, new: &DataNode) -> bool {
 
 /// Returns for each child of `new` the index of its counterpart in `old`. A move is no edit.
 fn pair_children(old: &DataNode, new: &DataNode) -> Vec<Option<usize>> {
-    let mut pairing = Pairing {
-        old: &old.children,
-        new: &new.children,
-        partners: vec![None; new.children.len()],
-        is_taken: vec![false; old.children.len()],
-    };
+    let mut partners = vec![None; new.children.len()];
     if matches!(new.shape, Shape::Map) {
-        pairing.pair_by(DataNode::name);
+        pair_remaining(old, new, &mut partners, DataNode::name);
     } else {
-        pairing.pair_by(|item| Some(item.digest));
+        pair_remaining(old, new, &mut partners, |item| Some(item.digest));
         for key in IDENTIFYING_KEYS {
-            pairing.pair_by(|item| {
+            pair_remaining(old, new, &mut partners, |item| {
                 let field = item.get(key)?;
                 Some((describe_type(item), field.get("name").unwrap_or(field).digest))
             });
         }
-        pairing.pair_by(|item| Some(describe_type(item)));
+        pair_remaining(old, new, &mut partners, |item| Some(describe_type(item)));
     }
-    pairing.partners
+    partners
 }
 
 /// Only items that are alike in this can be revisions of each other.
@@ -285,32 +281,22 @@ fn describe_type(item: &DataNode) -> (Option<&str>, Option<u64>) {
     (item.name(), item.get("kind").map(|kind| kind.digest))
 }
 
-struct Pairing<'n> {
-    old: &'n [DataNode],
-    new: &'n [DataNode],
-    partners: Vec<Option<usize>>,
-    is_taken: Vec<bool>,
-}
-
-impl<'n> Pairing<'n> {
-    /// Pairs the remaining nodes that have the same identity, in order.
-    fn pair_by<K: Eq + Hash>(&mut self, identify: impl Fn(&'n DataNode) -> Option<K>) {
-        let mut free: HashMap<K, VecDeque<usize>> = HashMap::new();
-        for (index, node) in self.old.iter().enumerate().filter(|(index, _)| !self.is_taken[*index])
-        {
-            if let Some(identity) = identify(node) {
-                free.entry(identity).or_default().push_back(index);
-            }
-        }
-        for (node, partner) in self.new.iter().zip(&mut self.partners) {
-            if partner.is_none()
-                && let Some(index) =
-                    identify(node).and_then(|identity| free.get_mut(&identity)?.pop_front())
-            {
-                *partner = Some(index);
-                self.is_taken[index] = true;
-            }
-        }
+/// Pairs the children without a partner that have the same identity, in order.
+fn pair_remaining<'n, K: Copy + Eq + Hash>(
+    old: &'n DataNode,
+    new: &'n DataNode,
+    partners: &mut [Option<usize>],
+    identify: impl Fn(&'n DataNode) -> Option<K>,
+) {
+    let list = |parent: &'n DataNode, is_free: &dyn Fn(&usize) -> bool| {
+        let free = (0..parent.children.len()).filter(is_free);
+        number_repeats(free.filter_map(|index| Some((identify(&parent.children[index])?, index))))
+    };
+    let taken: HashSet<usize> = partners.iter().flatten().copied().collect();
+    let before = list(old, &|index| !taken.contains(index));
+    let after = list(new, &|index| partners[*index].is_none());
+    for member in pair_by_key(&before, &after).members {
+        partners[member.new] = member.old;
     }
 }
 

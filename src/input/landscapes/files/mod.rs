@@ -15,4 +15,3 @@ pub(super) mod outline;
 pub(super) mod scalars;
 pub(super) mod syntax;
 pub(super) mod value_lines;
-pub(super) mod volatility;

@@ -25,7 +25,8 @@ pub(crate) fn add_supplier_sources(
         if !referenced.is_subset(&loader.cache.referenced.names) {
             let mut followed = loader.cache.referenced.clone();
             followed.names.extend(referenced);
-            loader.cache.restart(LoaderCache::default(), followed);
+            loader.cache.restart(LoaderCache::default());
+            loader.cache.referenced = followed;
             continue;
         }
         let count = tried.len();

@@ -1,10 +1,12 @@
-//! Watches the renders of a probe, to end it at the first difference and to limit their number.
+//! Watches a load of edited files: records its jobs, skips needless ones, and limits their number.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::InputFile;
+use crate::base::source::FileId;
+use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
+use crate::input::repository::FileTree;
 
 /// The limit for the runs of a renderer in all probes of one check.
 pub(crate) const MAX_RENDERS: usize = 200;
@@ -22,14 +24,17 @@ pub(crate) enum EarlyEnd {
 #[derive(Default)]
 pub(crate) struct ProbeMonitor {
     pub filter: ObjectFilter,
-    /// The HelmReleases that were followed, which are not among the manifests of a landscape.
-    pub releases: Vec<InputFile>,
+    /// If set, only the jobs that read one of these real paths are run.
+    pub focus: Option<HashSet<String>>,
+    /// The HelmReleases that were followed.
+    pub releases: Vec<FileId>,
+    pub jobs: Vec<RenderJob>,
     /// The outputs of the unmodified sources, by chart or directory.
     targets: HashMap<String, TargetOutputs>,
     is_probing: bool,
     end: Option<EarlyEnd>,
     probes: usize,
-    jobs: usize,
+    loaded_jobs: usize,
     renders: usize,
 }
 
@@ -41,24 +46,30 @@ struct TargetOutputs {
 }
 
 impl ProbeMonitor {
-    pub(crate) fn new(filter: ObjectFilter) -> Self {
-        Self { filter, ..Self::default() }
+    /// Returns whether `job` is in the focus.
+    pub(crate) fn record_job(&mut self, job: &RenderJob, tree: &FileTree) -> bool {
+        self.jobs.push(job.duplicate());
+        let mut paths = job.inputs.iter().map(|input| tree.real_path(&input.path));
+        // The inputs of a job with a problem may be incomplete.
+        job.problem.is_some()
+            || self.focus.as_ref().is_none_or(|focus| paths.any(|path| focus.contains(path)))
     }
 
-    /// Ends the recording of the unmodified outputs.
-    pub(crate) fn start_probing(&mut self) {
+    /// Ends the recording of the unmodified outputs. Each later load stops at its first difference.
+    pub(crate) fn start_probing(&mut self, filter: ObjectFilter) {
+        self.filter = filter;
         self.is_probing = true;
     }
 
     pub(crate) fn admit_probe(&mut self) -> bool {
         self.probes += 1;
-        self.probes <= MAX_PROBES && self.jobs <= MAX_JOBS
+        self.probes <= MAX_PROBES && self.loaded_jobs <= MAX_JOBS
     }
 
     /// Returns whether a job should be loaded.
     pub(crate) fn admit_job(&mut self, is_cached: bool) -> bool {
         if self.is_probing && self.end.is_none() {
-            self.jobs += 1;
+            self.loaded_jobs += 1;
             self.renders += usize::from(!is_cached);
             if !is_cached && self.renders > MAX_RENDERS {
                 self.end = Some(EarlyEnd::Limit);

@@ -168,7 +168,7 @@ fn try_build(
         return None;
     }
     let answer = loader.renderer()?.run(&mut job, revision.tree);
-    answer.as_ref().as_ref().err().filter(|error| error.is_defect()).map(ToString::to_string)
+    answer.err().filter(|error| error.is_defect()).map(|error| error.to_string())
 }
 
 fn find_defects(

@@ -3,22 +3,18 @@
 mod unrendered_users;
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::probes::volatility::VolatileFields;
+use crate::base::config::file::LandscapeConfig;
 use crate::base::model::object::GROUP;
-use crate::base::source::rendering::Volatility;
-use crate::base::source::{GapEffect, Source, Sources};
-use crate::host::{CliResult, Io};
+use crate::base::source::{Source, Sources};
+use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::volatility::find_volatility;
-use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::preview_monitor::{PreviewMonitor, RecordedJob};
+use crate::input::landscapes::loading::loader::snapshot::LoaderSnapshot;
+use crate::input::landscapes::loading::reloader::{RandomOutput, Reloaded, Reloader};
 use crate::input::landscapes::rendering::queries::{RenderAnswers, RenderQueries};
-use crate::input::landscapes::rendering::render::RenderOptions;
 use crate::input::landscapes::scanning::inventory::{Scanner, SourceInventory};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 use crate::input::landscapes::workspace::{Workspace, open_work_tree};
@@ -28,22 +24,11 @@ use crate::input::repository::FileTree;
 pub(crate) use unrendered_users::UnrenderedUser;
 
 /// The manifests of a landscape.
-#[derive(Default)]
 pub(crate) struct RenderedLandscape {
     /// The manifests by [`Source::path`]. If several have the same path, the keys of all but the last
     /// have a suffix.
     pub manifests: BTreeMap<String, Source>,
-    /// The clusters that belong to it.
-    destinations: Vec<String>,
-    /// The Gardener objects that its deployers send to other clusters, by destination.
-    other_destinations: BTreeMap<String, BTreeSet<String>>,
-    /// The real paths of the files that were read or rendered.
-    inputs: BTreeSet<String>,
-    /// The paths that were read as plain manifests.
-    plain_paths: BTreeSet<String>,
-    /// The files whose deployer objects were rendered completely.
-    followed_paths: HashSet<String>,
-    jobs: Vec<RecordedJob>,
+    loaded: Reloaded,
 }
 
 impl RenderedLandscape {
@@ -88,13 +73,10 @@ impl RenderedLandscape {
         }
     }
 
-    fn add_manifests(&mut self, landscape: &LandscapeManifests, sources: &Sources) {
-        for (position, input) in landscape.new.iter().enumerate() {
-            let source = sources.get(input.file);
-            if let Some(earlier) = self.manifests.insert(source.path().to_owned(), source.clone()) {
-                self.manifests.insert(format!("{}\0{position}", source.path()), earlier);
-            }
-        }
+    /// Lists the Gardener objects that its deployers send to a cluster which does not belong to it.
+    fn list_foreign_objects(&self, destination: &str) -> Option<Vec<&String>> {
+        let usage = self.loaded.destinations.get(destination).filter(|usage| !usage.is_selected)?;
+        Some(usage.texts.new.iter().filter(|text| text.contains(GROUP)).collect())
     }
 }
 
@@ -131,11 +113,15 @@ impl FileUsers {
         before: &'l RenderedLandscape,
         after: &RenderedLandscape,
     ) -> Option<&'l str> {
-        let changed = before.other_destinations.iter().find(|(destination, texts)| {
-            !self.has_destination(destination)
-                && after.other_destinations.get(*destination) != Some(texts)
-        });
-        changed.map(|(destination, _)| destination.as_str())
+        before.loaded.destinations.keys().map(String::as_str).find(|name| {
+            let is_selected = |(_, landscape): &(_, RenderedLandscape)| {
+                landscape.loaded.destinations.get(*name).is_some_and(|usage| usage.is_selected)
+            };
+            let objects = before.list_foreign_objects(name);
+            objects.is_some()
+                && objects != after.list_foreign_objects(name)
+                && !self.landscapes.iter().any(is_selected)
+        })
     }
 
     /// Whether every file that can use the variables of a deployer has been rendered.
@@ -146,7 +132,9 @@ impl FileUsers {
         tree: &FileTree,
     ) -> bool {
         let is_followed = |path: &str| {
-            self.landscapes.iter().any(|(_, landscape)| landscape.followed_paths.contains(path))
+            self.landscapes
+                .iter()
+                .any(|(_, landscape)| landscape.loaded.followed_paths.contains(path))
         };
         !deployer.targets.is_empty()
             && is_followed(&deployer.file)
@@ -156,40 +144,16 @@ impl FileUsers {
                 .flat_map(|target| inventory.list_inputs(tree, target))
                 .all(|file| is_followed(file) || !tree.read_lossy(file).contains("${"))
     }
-
-    /// Whether a cluster belongs to one of the landscapes.
-    fn has_destination(&self, name: &str) -> bool {
-        self.landscapes
-            .iter()
-            .flat_map(|(_, landscape)| &landscape.destinations)
-            .any(|destination| destination == name)
-    }
-}
-
-struct LoadedTree {
-    landscapes: CliResult<Vec<LandscapeManifests>>,
-    sources: Sources,
-    cache: LoaderCache,
 }
 
 pub(crate) struct LandscapePreview<'a> {
     reader: &'a InputReader<'a>,
-    tree: Arc<FileTree>,
-    /// See [`PreviewMonitor::focus`].
-    focus: Option<Arc<HashSet<String>>>,
-    /// A job runs again only if one of its inputs has other contents.
-    outputs: RefCell<HashMap<OutputKey, Arc<str>>>,
+    snapshot: Arc<LoaderSnapshot>,
     answers: Arc<RenderAnswers>,
+    reloader: RefCell<Reloader>,
     /// By the name of the landscape.
     random: RefCell<HashMap<Option<String>, Arc<RandomOutput>>>,
     users: OnceCell<FileUsers>,
-}
-
-/// What differs between two renders of an unedited landscape.
-#[derive(Default)]
-pub(crate) struct RandomOutput {
-    pub manifests: BTreeSet<String>,
-    pub fields: VolatileFields,
 }
 
 impl<'a> LandscapePreview<'a> {
@@ -197,86 +161,82 @@ impl<'a> LandscapePreview<'a> {
     pub(crate) fn new(
         reader: &'a InputReader<'a>,
         manifest: &Source,
-        cwd: &Path,
+        io: &Io<'_>,
     ) -> CliResult<Self> {
+        let cwd = io.cwd.as_path();
         let config = if reader.landscapes().is_empty() { None } else { reader.config() };
         let directory = manifest.search_root().map(Path::new);
         let elsewhere =
             directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
         let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
-        let tree = Arc::new(open_work_tree(start, reader.options().max_file_size)?);
+        let tree = open_work_tree(start, reader.options().max_file_size)?;
+        let mut sources = Sources::default();
+        let Workspace { loader, config_directory, .. } =
+            Workspace::new(None, &tree, cwd, reader, &mut sources, io);
         Ok(Self {
             reader,
-            tree,
-            focus: None,
-            outputs: RefCell::default(),
-            answers: Arc::default(),
+            snapshot: Arc::clone(loader.snapshot()),
+            answers: Arc::clone(&loader.cache.answers),
+            reloader: RefCell::new(Reloader::new(&loader, &config_directory)),
             random: RefCell::default(),
             users: OnceCell::new(),
         })
     }
 
     /// Returns the names of all landscapes, whichever the command line selects.
-    pub(crate) fn names(&self, io: &Io<'_>) -> CliResult<Vec<Option<String>>> {
-        Ok(match self.reader.landscapes() {
-            [] => {
-                let landscapes = self.load(None, &self.tree, io).landscapes?;
-                landscapes.into_iter().map(|landscape| landscape.name).collect()
-            }
-            configs => configs.iter().map(|config| Some(config.name.clone())).collect(),
-        })
+    pub(crate) fn names(&self) -> CliResult<Vec<Option<String>>> {
+        if let configs @ [_, ..] = self.reader.landscapes() {
+            return Ok(configs.iter().map(|config| Some(config.name.clone())).collect());
+        }
+        let landscapes = self.render(None, std::iter::empty())?.loaded.landscapes;
+        Ok(landscapes.into_iter().map(|landscape| landscape.name).collect())
     }
 
     /// Finds the users of `files`, which must include all that later previews edit. `loaded` has the
     /// manifests and the exports of the command. Renders only if the command does.
-    pub(crate) fn find_users(
-        &mut self,
-        files: &[&Source],
-        loaded: &[&Source],
-        io: &Io<'_>,
-    ) -> CliResult<()> {
-        let inventory = self.scan(io);
+    pub(crate) fn find_users(&mut self, files: &[&Source], loaded: &[&Source]) -> CliResult<()> {
+        let inventory = self.scan();
         // With deployers, the output of one job can define another.
         if inventory.deployers.is_empty() {
             let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
-            self.focus = Some(Arc::new(paths));
+            self.reloader.get_mut().monitor.focus = Some(paths);
         }
-        let mut users = self.render_users(&inventory, io)?;
-        self.add_unrendered_users(&mut users, &inventory, loaded, io);
+        let mut users = self.render_users(&inventory)?;
+        self.add_unrendered_users(&mut users, &inventory, loaded);
         self.users = users.into();
         Ok(())
     }
 
     /// Returns the result of [`Self::find_users`], or else the landscapes that can be rendered.
-    pub(crate) fn users(&self, io: &Io<'_>) -> &FileUsers {
-        self.users.get_or_init(|| self.render_users(&self.scan(io), io).unwrap_or_default())
+    pub(crate) fn users(&self) -> &FileUsers {
+        self.users.get_or_init(|| self.render_users(&self.scan()).unwrap_or_default())
     }
 
-    fn scan(&self, io: &Io<'_>) -> SourceInventory {
-        let args = self.reader.options();
-        let options = RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io);
-        let queries = RenderQueries { options: &options, answers: &self.answers };
+    fn scan(&self) -> SourceInventory {
+        let LoaderSnapshot { head, options, .. } = &*self.snapshot;
+        let queries = RenderQueries { options, answers: &self.answers };
         let renderer = self.reader.renders().then_some(queries);
         // An excluded overlay is not checked, but it still changes with its base.
         let scanner =
-            Scanner { origin: &self.tree.origin, renderer, is_excluded: &|_| false, listed: &[] };
-        scanner.scan(&self.tree, "")
+            Scanner { origin: &head.origin, renderer, is_excluded: &|_| false, listed: &[] };
+        scanner.scan(head, "")
     }
 
-    fn render_users(&self, inventory: &SourceInventory, io: &Io<'_>) -> CliResult<FileUsers> {
+    fn render_users(&self, inventory: &SourceInventory) -> CliResult<FileUsers> {
+        let tree = &self.snapshot.head;
         let mut users = FileUsers { filter: ObjectFilter::new(inventory), ..FileUsers::default() };
-        let names = if self.reader.renders() { self.names(io)? } else { Vec::new() };
+        let names = if self.reader.renders() { self.names()? } else { Vec::new() };
         for name in names {
-            match self.render_tree(name.as_deref(), &self.tree, io) {
-                (landscape, Ok(())) => users.landscapes.push((name, landscape)),
-                (landscape, Err(error)) => {
-                    let user = UnrenderedUser::Failed(error.to_string());
-                    users.add_unrendered(&self.tree, &landscape.inputs, &user);
-                }
+            let landscape = self.load(name.as_deref(), Vec::new());
+            if let Some(error) = landscape.loaded.errors.first() {
+                let user = UnrenderedUser::Failed(error.to_string());
+                users.add_unrendered(tree, &landscape.loaded.paths, &user);
+            } else {
+                users.landscapes.push((name, landscape));
             }
         }
         for deployer in &inventory.deployers {
-            if !users.has_rendered(deployer, inventory, &self.tree) {
+            if !users.has_rendered(deployer, inventory, tree) {
                 users.filter.keep_inputs(deployer);
             }
         }
@@ -286,118 +246,53 @@ impl<'a> LandscapePreview<'a> {
         Ok(users)
     }
 
-    /// Loads a configured landscape, or else what `--render` finds anywhere in the repository.
-    fn load(&self, name: Option<&str>, tree: &FileTree, io: &Io<'_>) -> LoadedTree {
-        let mut options = self.reader.options().clone();
-        options.landscapes.landscape = None;
-        let reader = self.reader.with_options(&options);
-        let mut sources = Sources::default();
-        let mut workspace = Workspace::new(None, tree, &io.cwd, &reader, &mut sources, io);
-        workspace.loader.cache.outputs = self.outputs.take();
-        workspace.loader.cache.answers = Arc::clone(&self.answers);
-        workspace.loader.cache.preview = Some(PreviewMonitor {
-            unedited: Arc::clone(&self.tree),
-            focus: self.focus.clone(),
-            jobs: Vec::new(),
-        });
-        let landscapes = match name {
-            Some(name) if !reader.landscapes().is_empty() => {
-                workspace.load_named(name).map(|landscape| vec![landscape])
-            }
-            _ => workspace.load_rendered(&[String::new()]),
-        };
-        let mut cache = std::mem::take(&mut workspace.loader.cache);
-        self.outputs.replace(std::mem::take(&mut cache.outputs));
-        LoadedTree { landscapes, sources, cache }
-    }
-
     /// Loads a landscape in which the `edited` files have new contents.
     pub(crate) fn render<'s>(
         &self,
         name: Option<&str>,
         edited: impl Iterator<Item = (&'s Source, &'s str)>,
-        io: &Io<'_>,
     ) -> CliResult<RenderedLandscape> {
-        let mut tree = FileTree::clone(&self.tree);
-        for (source, text) in edited {
-            if let Some(path) = self.real_path(source).filter(|path| tree.contains(path)) {
-                tree.set_contents(&path, source.encoding().encode(text).to_vec());
-            }
-        }
-        let (landscape, result) = self.render_tree(name, &tree, io);
-        result.map(|()| landscape)
+        let files = edited.filter_map(|(source, text)| {
+            let path = self.real_path(source).filter(|path| self.snapshot.head.contains(path))?;
+            Some((path, source.encoding().encode(text).to_vec()))
+        });
+        let mut landscape = self.load(name, files.collect());
+        let error = std::mem::take(&mut landscape.loaded.errors).into_iter().next();
+        error.map_or(Ok(landscape), |error| Err(CliError::operation(error)))
     }
 
-    pub(crate) fn find_random_output(&self, name: Option<&str>, io: &Io<'_>) -> Arc<RandomOutput> {
+    pub(crate) fn find_random_output(&self, name: Option<&str>) -> Arc<RandomOutput> {
         let compare_renders = || {
-            let mut random = RandomOutput::default();
-            let first = self.render(name, std::iter::empty(), io).unwrap_or_default();
-            let mut inputs = first.jobs.iter().flat_map(|job| &job.inputs);
-            if inputs.any(|path| find_volatility(&self.tree, path) != Volatility::None) {
-                let outputs = self.outputs.take();
-                let second = self.render(name, std::iter::empty(), io).unwrap_or_default();
-                self.outputs.replace(outputs);
-                for (key, source) in first.manifests {
-                    random.fields.learn(source.text(), second.text(&key));
-                    random.manifests.extend((source.text() != second.text(&key)).then_some(key));
-                }
-            }
-            Arc::new(random)
+            let first = self.load(name, Vec::new()).loaded;
+            Arc::new(self.reloader.borrow_mut().find_random_output(self.find_config(name), &first))
         };
         let mut known = self.random.borrow_mut();
         Arc::clone(known.entry(name.map(str::to_owned)).or_insert_with(compare_renders))
     }
 
-    /// A landscape that fails has no manifests, but lists the files that it has read.
-    fn render_tree(
-        &self,
-        name: Option<&str>,
-        tree: &FileTree,
-        io: &Io<'_>,
-    ) -> (RenderedLandscape, CliResult<()>) {
-        let LoadedTree { landscapes, sources, cache } = self.load(name, tree, io);
-        let mut rendered = RenderedLandscape {
-            plain_paths: cache.loaded_paths,
-            followed_paths: cache.deployer_paths,
-            jobs: cache.preview.map(|monitor| monitor.jobs).unwrap_or_default(),
-            ..RenderedLandscape::default()
-        };
-        for (destination, mut usage) in cache.destinations {
-            if usage.is_selected {
-                rendered.destinations.push(destination);
-            } else {
-                usage.texts.new.retain(|text| text.contains(GROUP));
-                rendered.other_destinations.insert(destination, usage.texts.new);
+    fn find_config(&self, name: Option<&str>) -> Option<&'a LandscapeConfig> {
+        self.reader.landscapes().iter().find(|config| name == Some(&config.name))
+    }
+
+    fn load(&self, name: Option<&str>, edits: Vec<(String, Vec<u8>)>) -> RenderedLandscape {
+        let mut reloader = self.reloader.borrow_mut();
+        reloader.edit(edits);
+        let loaded = reloader.load(self.find_config(name));
+        let landscape = loaded.landscapes.iter().find(|landscape| landscape.name() == name);
+        let mut manifests = BTreeMap::new();
+        for (position, input) in landscape.iter().flat_map(|found| &found.new).enumerate() {
+            let source = reloader.sources.get(input.file);
+            if let Some(earlier) = manifests.insert(source.path().to_owned(), source.clone()) {
+                manifests.insert(format!("{}\0{position}", source.path()), earlier);
             }
         }
-        rendered.inputs = rendered
-            .jobs
-            .iter()
-            .flat_map(|job| &job.inputs)
-            .chain(&rendered.plain_paths)
-            .chain(&rendered.followed_paths)
-            .map(|path| tree.real_path(path).to_owned())
-            .collect();
-        for landscape in landscapes.iter().flatten() {
-            if landscape.name() == name {
-                rendered.add_manifests(landscape, &sources);
-            }
-            for gap in landscape.gaps.iter().filter(|gap| gap.effect != GapEffect::Note) {
-                if let Some(path) = self.real_path(sources.get(gap.file)) {
-                    rendered.followed_paths.remove(&path);
-                }
-            }
-        }
-        // The source of a gap is blank, and does not mean that its file was read.
-        for (_, source) in sources.iter().filter(|(_, source)| !source.text().trim().is_empty()) {
-            rendered.inputs.extend(self.real_path(source));
-        }
-        (rendered, landscapes.map(drop))
+        RenderedLandscape { manifests, loaded }
     }
 
     fn real_path(&self, file: &Source) -> Option<String> {
-        let path = self.tree.relative_path(Path::new(file.path()))?;
-        Some(self.tree.real_path(&path).to_owned())
+        let tree = &self.snapshot.head;
+        let path = tree.relative_path(Path::new(file.path()))?;
+        Some(tree.real_path(&path).to_owned())
     }
 
     /// Whether `file` is located in the repository.
@@ -407,7 +302,7 @@ impl<'a> LandscapePreview<'a> {
 
     /// Whether a landscape reads `file`, directly or through a symbolic link.
     pub(crate) fn is_input(&self, landscape: &RenderedLandscape, file: &Source) -> bool {
-        self.real_path(file).is_some_and(|path| landscape.inputs.contains(&path))
+        self.real_path(file).is_some_and(|path| landscape.loaded.paths.contains(&path))
     }
 
     /// Returns a user of `file` on which the effect of an edit is unknown.

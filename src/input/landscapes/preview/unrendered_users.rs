@@ -8,22 +8,21 @@ use serde_json::Value;
 
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Source, Sources};
-use crate::host::Io;
 use crate::input::landscapes::deployers::Definition;
 use crate::input::landscapes::files::content::{
     ObjectIdentity, object_identities, parse_documents,
 };
 use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::preview_monitor::RecordedJob;
+use crate::input::landscapes::loading::loader::cache::LoaderCache;
+use crate::input::landscapes::loading::reloader::Reloaded;
 use crate::input::landscapes::loading::roots::list_target_inputs;
-use crate::input::landscapes::preview::{FileUsers, LandscapePreview, RenderedLandscape};
+use crate::input::landscapes::preview::{FileUsers, LandscapePreview};
 use crate::input::landscapes::rendering::helm::ChartFiles;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
 use crate::input::landscapes::scanning::values_files::ValuesFile;
-use crate::input::landscapes::workspace::Workspace;
 use crate::input::repository::{FileTree, is_hidden, is_within, join_path, split_path};
 
 /// Something that reads a file, and whose output is unknown.
@@ -64,23 +63,23 @@ impl LandscapePreview<'_> {
         users: &mut FileUsers,
         inventory: &SourceInventory,
         loaded: &[&Source],
-        io: &Io<'_>,
     ) {
-        let tree = &*self.tree;
+        let tree = &self.snapshot.head;
         let mut sources = Sources::default();
-        let workspace = Workspace::new(None, tree, &io.cwd, self.reader, &mut sources, io);
-        let landscapes: Vec<_> = users.landscapes.iter().map(|(_, landscape)| landscape).collect();
+        let loader = self.snapshot.open(tree, &mut sources, LoaderCache::default());
+        let landscapes: Vec<_> =
+            users.landscapes.iter().map(|(_, landscape)| &landscape.loaded).collect();
         let jobs: Vec<_> = landscapes.iter().flat_map(|landscape| &landscape.jobs).collect();
         let mut search = UserSearch {
             tree,
-            loader: &workspace.loader,
+            loader: &loader,
             inventory,
             plain_paths: loaded
                 .iter()
                 .filter_map(|source| tree.relative_path(Path::new(source.path())))
                 .chain(landscapes.iter().flat_map(|landscape| landscape.plain_paths.clone()))
                 .collect(),
-            job_inputs: jobs.iter().flat_map(|job| &job.inputs).map(String::as_str).collect(),
+            job_inputs: jobs.iter().flat_map(|job| &job.inputs).map(|input| &*input.path).collect(),
             landscapes,
             jobs,
             found: Vec::new(),
@@ -93,7 +92,7 @@ impl LandscapePreview<'_> {
         search.find_deployers();
         search.find_links();
         for (file, inputs) in search.found {
-            let user = UnrenderedUser::File(workspace.loader.display_name(&file));
+            let user = UnrenderedUser::File(loader.display_name(&file));
             users.add_unrendered(tree, inputs, &user);
         }
     }
@@ -103,8 +102,8 @@ struct UserSearch<'a> {
     tree: &'a FileTree,
     loader: &'a ManifestLoader<'a>,
     inventory: &'a SourceInventory,
-    landscapes: Vec<&'a RenderedLandscape>,
-    jobs: Vec<&'a RecordedJob>,
+    landscapes: Vec<&'a Reloaded>,
+    jobs: Vec<&'a RenderJob>,
     job_inputs: HashSet<&'a str>,
     plain_paths: HashSet<String>,
     /// The file of each user, with the paths that it reads.
@@ -189,7 +188,8 @@ impl UserSearch<'_> {
         let defaults = join_path(&chart.directory, "values.yaml").unwrap_or_default();
         let mut keys: HashSet<String> = self.list_keys(&defaults).into_iter().collect();
         let mut shared = self.list_chart_files(&chart.directory);
-        for job in self.jobs.iter().filter(|job| job.inputs.contains(&chart.file)) {
+        let has_chart = |job: &&&RenderJob| job.inputs.iter().any(|input| input.path == chart.file);
+        for job in self.jobs.iter().filter(has_chart) {
             keys.extend(job.values_files.iter().flat_map(|path| self.list_keys(path)));
             shared.extend(job.values_files.iter().rev().skip(1).cloned());
         }
@@ -275,7 +275,7 @@ impl UserSearch<'_> {
                 && self.jobs.iter().any(|job| {
                     job.target == *chart
                         && job.values_files.iter().all(|file| files.contains(&file.as_str()))
-                        && job.inputs.iter().any(|path| !self.is_followed(path))
+                        && job.inputs.iter().any(|input| !self.is_followed(&input.path))
                 })
         };
         deployer.overrides.is_null()

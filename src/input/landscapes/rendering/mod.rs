@@ -19,6 +19,7 @@ mod unpacked_dependencies;
 mod values_schema;
 pub(super) mod variables;
 pub(super) mod varying_objects;
+pub(super) mod volatility;
 
 use crate::input::landscapes::error::RenderError;
 use crate::input::repository::join_path;

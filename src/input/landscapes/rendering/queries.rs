@@ -1,7 +1,7 @@
-//! Runs a renderer to find out what a source makes, apart from loading a landscape.
+//! Runs each render job at most once, whichever revision, probe or search asks for it.
 
 use std::collections::HashMap;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::hash::{BuildHasher as _, RandomState};
 use std::sync::{Arc, Mutex};
 
 use crate::base::threads::lock;
@@ -9,11 +9,45 @@ use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
 use crate::input::repository::FileTree;
 
-pub(crate) type RenderAnswer = Arc<Result<String, RenderError>>;
+pub(crate) type RenderAnswer = Result<Arc<str>, Arc<RenderError>>;
 
-/// The answers by job, and then by the hash of its inputs. Revisions and probes share them.
-pub(crate) type RenderAnswers = Mutex<HashMap<String, HashMap<u64, RenderAnswer>>>;
+/// The hash of a job and of the contents of its inputs.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct JobKey(u64);
 
+#[derive(Default)]
+pub(crate) struct RenderAnswers {
+    hasher: RandomState,
+    /// The hashes of the files that git stores, by their object ID.
+    contents: Mutex<HashMap<String, u64>>,
+    answers: Mutex<HashMap<JobKey, RenderAnswer>>,
+}
+
+impl RenderAnswers {
+    pub(crate) fn identify(&self, job: &RenderJob, tree: &FileTree) -> JobKey {
+        let hash = |path: &str| {
+            let read = || self.hasher.hash_one(tree.read_normalized(path).ok());
+            match tree.find_object_id(path) {
+                Some(id) => *lock(&self.contents).entry(id.to_owned()).or_insert_with(read),
+                None => read(),
+            }
+        };
+        let contents: Vec<u64> = job.inputs.iter().map(|input| hash(&input.path)).collect();
+        JobKey(self.hasher.hash_one((job.fingerprint(), contents)))
+    }
+
+    /// Returns the output of a job that has succeeded.
+    pub(crate) fn recall(&self, key: JobKey) -> Option<Arc<str>> {
+        lock(&self.answers).get(&key)?.clone().ok()
+    }
+
+    /// Keeps the first output of a job, since another one may differ in its random fields.
+    pub(crate) fn remember(&self, key: JobKey, output: &Arc<str>) {
+        lock(&self.answers).entry(key).or_insert_with(|| Ok(Arc::clone(output)));
+    }
+}
+
+/// Finds out what a source makes, apart from loading a landscape.
 #[derive(Clone, Copy)]
 pub(crate) struct RenderQueries<'q> {
     pub options: &'q RenderOptions,
@@ -22,26 +56,9 @@ pub(crate) struct RenderQueries<'q> {
 
 impl RenderQueries<'_> {
     pub(crate) fn run(self, job: &mut RenderJob, tree: &FileTree) -> RenderAnswer {
-        if let Some(problem) = job.problem.take() {
-            return Arc::new(Err(problem));
-        }
-        let mut answers = lock(self.answers);
-        let entry = answers.entry(job.fingerprint()).or_default().entry(hash_inputs(job, tree));
-        Arc::clone(entry.or_insert_with(|| Arc::new(job.run(tree, self.options))))
+        job.problem.take().map_or(Ok(()), Err)?;
+        let key = self.answers.identify(job, tree);
+        let run = || Ok(job.run(tree, self.options)?.into());
+        lock(&self.answers.answers).entry(key).or_insert_with(run).clone()
     }
-
-    /// Returns the output of a job that has already succeeded as a query.
-    pub(crate) fn recall(self, job: &RenderJob, tree: &FileTree) -> Option<Arc<str>> {
-        let answers = lock(self.answers);
-        let answer = answers.get(&job.fingerprint())?.get(&hash_inputs(job, tree))?;
-        answer.as_deref().ok().map(Arc::from)
-    }
-}
-
-fn hash_inputs(job: &RenderJob, tree: &FileTree) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    for input in &job.inputs {
-        tree.read_normalized(&input.path).ok().hash(&mut hasher);
-    }
-    hasher.finish()
 }

@@ -76,7 +76,7 @@ pub(crate) struct Workspace<'a> {
     args: &'a InputArgs,
     landscapes: &'a [LandscapeConfig],
     /// The directory of the configuration file, or the root if the file is outside the tree.
-    config_directory: String,
+    pub(super) config_directory: String,
     /// The paths of the configuration file in the base and in the newer revision.
     config_files: Revisions<Option<String>>,
     /// The former and the current name of each renamed landscape.
@@ -157,14 +157,9 @@ impl<'a> Workspace<'a> {
         loop {
             let checkpoint = self.loader.cache.checkpoint();
             let landscapes = self.load_known_sources(directories)?;
-            let manifests =
-                landscapes.iter().flat_map(|landscape| landscape.new.iter().chain(&landscape.old));
-            let Some(referenced) =
-                self.loader.find_unfollowed_references(manifests.copied().collect())
-            else {
+            if !self.loader.restart_for_references(&landscapes, checkpoint) {
                 return Ok(landscapes);
-            };
-            self.loader.cache.restart(checkpoint, referenced);
+            }
             self.deployed = Revisions::default();
         }
     }
@@ -188,7 +183,7 @@ impl<'a> Workspace<'a> {
             }
         } else if let Some(name) = selected {
             let _step = Step::start(format_args!("rendering {name}"));
-            loaded.push(self.load_named(name)?);
+            loaded.push(self.load_landscape(self.find_landscape(name)?)?);
             let mode = match self.landscapes {
                 [_] if self.loader.base.is_some() => LoadMode::Configured,
                 _ => LoadMode::Selected,
@@ -389,12 +384,6 @@ impl<'a> Workspace<'a> {
     /// Keeps files of either revision out of the landscapes.
     pub(crate) fn ignore_paths(&mut self, paths: Vec<String>) {
         self.loader.ignored.extend(paths);
-    }
-
-    /// Loads one configured landscape.
-    pub(crate) fn load_named(&mut self, name: &str) -> CliResult<LandscapeManifests> {
-        let landscape = self.find_landscape(name)?;
-        self.load_landscape(landscape)
     }
 
     fn find_landscape(&self, name: &str) -> CliResult<&'a LandscapeConfig> {

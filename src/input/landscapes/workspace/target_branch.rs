@@ -157,9 +157,9 @@ impl Workspace<'_> {
         let mut cache = LoaderCache::default();
         cache.referenced = self.loader.cache.referenced.clone();
         cache.configured_releases = list_releases(landscapes, directory).collect();
-        cache.outputs.clone_from(&self.loader.cache.outputs);
+        cache.answers.clone_from(&self.loader.cache.answers);
         Workspace {
-            loader: self.loader.fork(tip, sources, cache),
+            loader: self.loader.snapshot().open(tip, sources, cache),
             args: self.args,
             landscapes,
             config_directory: directory.to_owned(),

@@ -32,8 +32,9 @@ use crate::base::config::file::LandscapeConfig;
 use crate::input::landscapes::coverage::edited_inputs::{
     EditedInput, InputChange, list_edited_inputs,
 };
-use crate::input::landscapes::coverage::probe::{ProbedFile, Prober};
+use crate::input::landscapes::coverage::probe::Prober;
 use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::input::landscapes::rendering::archives::{Member, list_members, pack};
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 
@@ -83,12 +84,11 @@ pub(crate) fn note_unrendered_edits(
     if inputs.is_empty() {
         return;
     }
-    let filter = ObjectFilter::new(&inventory);
     let mut analysis = EditAnalysis {
         loader,
         inventory: &inventory,
         inputs: &inputs,
-        prober: Prober::new(loader, configured, config_directory, filter),
+        prober: Prober::new(loader, configured, config_directory, ObjectFilter::new(&inventory)),
         foreign_variables: OnceCell::new(),
     };
     let edits = analysis.run(&list_edits(&inputs));
@@ -118,7 +118,7 @@ fn list_edits(inputs: &[EditedInput]) -> Vec<Edit<'_>> {
     edits
 }
 
-impl<'p> EditAnalysis<'p, '_> {
+impl EditAnalysis<'_, '_> {
     fn run<'i>(&mut self, all: &[Edit<'i>]) -> ClassifiedEdits<'i> {
         let mut edits = ClassifiedEdits::default();
         let mut remaining = all.to_vec();
@@ -148,7 +148,7 @@ impl<'p> EditAnalysis<'p, '_> {
         edits
     }
 
-    fn apply_patches(&self, patches: &[(usize, Patch)]) -> Vec<ProbedFile<'p>> {
+    fn probe(&mut self, patches: &[(usize, Patch)]) -> Outcome {
         let mut files = Vec::new();
         for (index, EditedInput { path, member, change }) in self.inputs.iter().enumerate() {
             let mut replacements = Vec::new();
@@ -164,13 +164,16 @@ impl<'p> EditAnalysis<'p, '_> {
                 InputChange::Template(change) => change.apply(&replacements),
                 InputChange::Data(change) => change.apply(&nodes),
             };
-            files.push(ProbedFile { path, member: member.as_deref(), text });
+            let mut contents = text.into_bytes();
+            if let Some(member) = member {
+                let mut members = list_members(self.loader.head, path);
+                members.retain(|other| other.path != *member);
+                members.push(Member { path: member.clone(), contents });
+                contents = pack(&members).unwrap_or_default();
+            }
+            files.push((path.clone(), contents));
         }
-        files
-    }
-
-    fn probe(&mut self, patches: &[(usize, Patch)]) -> Outcome {
-        self.prober.probe(&self.apply_patches(patches))
+        self.prober.probe(files)
     }
 
     fn revert(&mut self, edits: &[&Edit<'_>]) -> Outcome {

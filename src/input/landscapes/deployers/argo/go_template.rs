@@ -83,7 +83,9 @@ pub(super) fn evaluate(
         files.insert(format!("templates/_{index}.tpl"), definition);
     }
     let answer = helm.run(&mut RenderJob::generated_chart(files), tree);
-    let output = parse_documents(answer.as_deref().map_err(explain)?).pop().unwrap_or_default();
+    let output = parse_documents(answer.as_deref().map_err(|error| explain(error))?)
+        .pop()
+        .unwrap_or_default();
     let results = output["results"]
         .as_array()
         .filter(|results| results.len() == sets.len())

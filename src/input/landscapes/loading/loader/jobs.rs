@@ -1,7 +1,6 @@
 //! Runs render jobs, and reuses the output of equal ones.
 
 use std::collections::{BTreeMap, HashSet};
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
@@ -14,7 +13,6 @@ use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
 use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::loading::loader::cache::OutputKey;
 use crate::input::landscapes::loading::loader::renderings::JobResult;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
@@ -22,7 +20,7 @@ use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
-use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
+use crate::input::repository::{is_manifest_name, join_path, split_path};
 
 /// Limits the releases of one chart that a file is tried with.
 const MAX_SAMPLES: usize = 4;
@@ -65,7 +63,7 @@ impl ManifestLoader<'_> {
             let values = job.values_files.iter().cloned().chain(defaults);
             self.cache.values_paths.extend(values);
         }
-        if self.cache.preview.as_mut().is_some_and(|preview| !preview.admit_job(&job)) {
+        if self.cache.probe.as_mut().is_some_and(|probe| !probe.record_job(&job, tree)) {
             return Vec::new();
         }
         if is_cut_off()
@@ -78,11 +76,14 @@ impl ManifestLoader<'_> {
         if self.cache.skips_unchanged_jobs && !is_changed {
             return Vec::new();
         }
-        let key = self.identify_output(tree, &job);
-        let cached = self.find_output(&key, &job, tree);
+        let key = self.cache.answers.identify(&job, tree);
+        let is_repeated = self.cache.repeats_jobs && !self.cache.base_jobs.contains(&key);
+        let cached =
+            self.cache.answers.recall(key).filter(|_| job.problem.is_none() && !is_repeated);
         if self.cache.probe.as_mut().is_some_and(|probe| !probe.admit_job(cached.is_some())) {
             return Vec::new();
         }
+        let fingerprint = job.fingerprint();
         let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Arc::from), Ok) {
             Ok(output) => output,
             Err(mut error) => {
@@ -102,7 +103,7 @@ impl ManifestLoader<'_> {
                 self.cache.failures.push(SourceFailure {
                     changed_inputs: paths,
                     rendering,
-                    fingerprint: key.fingerprint,
+                    fingerprint,
                     is_head,
                     is_changed,
                     file: job.entry_file,
@@ -111,13 +112,11 @@ impl ManifestLoader<'_> {
                 return Vec::new();
             }
         };
-        if !is_head {
-            self.cache.base_outputs.insert(key.clone());
-        }
+        self.cache.base_jobs.extend((!is_head).then_some(key));
+        self.cache.answers.remember(key, &output);
         if let Some(recorder) = &mut self.cache.trail {
-            recorder.finish_job(&key, &output);
+            recorder.finish_job(&output);
         }
-        self.cache.outputs.insert(key, Arc::clone(&output));
         if job.renderer == Renderer::Helm
             && !is_pinned
             && Mentions::read_groups(&output).has_group()
@@ -244,36 +243,6 @@ impl ManifestLoader<'_> {
         {
             *message += &format!(" (with {})", self.display_name(values));
         }
-    }
-
-    fn find_output(&self, key: &OutputKey, job: &RenderJob, tree: &FileTree) -> Option<Arc<str>> {
-        if job.problem.is_some() {
-            return None;
-        }
-        let cache = &self.cache;
-        if let Some(output) = cache.outputs.get(key) {
-            return Some(Arc::clone(output));
-        }
-        // Probes and previews drop an output in order to render it again.
-        if cache.probe.is_some() || cache.preview.is_some() {
-            return None;
-        }
-        self.renderer()?.recall(job, tree)
-    }
-
-    fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
-        let paths = job.inputs.iter().map(|input| &input.path);
-        let unedited = self.cache.preview.as_ref().map(|preview| &*preview.unedited);
-        let reference =
-            self.base.or(unedited).or(self.cache.unedited.as_deref()).unwrap_or(self.head);
-        let changed = paths
-            .filter(|path| !std::ptr::eq(reference, tree) && !reference.is_unchanged(tree, path));
-        let hash = |path: &String| {
-            let mut hasher = DefaultHasher::new();
-            tree.read(path).ok().hash(&mut hasher);
-            (path.clone(), hasher.finish())
-        };
-        OutputKey { fingerprint: job.fingerprint(), changed_inputs: changed.map(hash).collect() }
     }
 
     /// Reads the files that rendered values can be traced to, starting with the job's entry file.

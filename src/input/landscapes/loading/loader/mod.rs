@@ -10,6 +10,7 @@ mod jobs;
 mod references;
 mod renderings;
 mod repetition;
+pub(crate) mod snapshot;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
@@ -33,9 +34,7 @@ use crate::input::landscapes::deployers::{
     DeployerKind, ObjectReference, is_source_object, list_implied_objects,
 };
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
-    ObjectIdentity, object_identities, parse_documents,
-};
+use crate::input::landscapes::files::content::{ObjectIdentity, has_same_data, object_identities};
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
 use crate::input::landscapes::rendering::queries::RenderQueries;
@@ -81,28 +80,6 @@ pub(crate) struct ManifestLoader<'a> {
 }
 
 impl<'a> ManifestLoader<'a> {
-    /// Returns a loader with the same base and options. What it reads does not count as checked.
-    pub(crate) fn fork<'f>(
-        &self,
-        head: &'f FileTree,
-        sources: &'f mut Sources,
-        cache: LoaderCache,
-    ) -> ManifestLoader<'f>
-    where
-        'a: 'f,
-    {
-        ManifestLoader {
-            head,
-            base: self.base,
-            sources,
-            display_root: self.display_root,
-            exclude: self.exclude,
-            ignored: self.ignored.clone(),
-            options: self.options.clone(),
-            cache,
-        }
-    }
-
     pub(crate) fn head_revision(&self) -> Revision<'a> {
         Revision { tree: self.head, is_head: true }
     }
@@ -380,15 +357,9 @@ impl<'a> ManifestLoader<'a> {
 
     /// Like `is_changed`, but ignores the comments and formatting of a YAML file.
     pub(crate) fn has_changed_data(&self, path: &str) -> bool {
-        let parse = |tree: &FileTree| {
-            let text = String::from_utf8(tree.read(path).ok()?).ok()?;
-            let is_valid =
-                crate::base::yaml::read(&text).iter().all(|document| document.problems.is_empty());
-            is_valid.then(|| parse_documents(&text))
-        };
-        self.is_changed(path)
-            && (!is_manifest_name(path)
-                || self.base.and_then(parse).is_none_or(|old| Some(old) != parse(self.head)))
+        let read = |tree: &FileTree| String::from_utf8(tree.read(path).ok()?).ok();
+        let is_same = || Some(has_same_data(path, &read(self.base?)?, &read(self.head)?));
+        self.is_changed(path) && is_same() != Some(true)
     }
 
     pub(crate) fn is_unrendered(&self, path: &str) -> bool {

@@ -1,10 +1,9 @@
 //! Follows the references of Shoots, which are known only once those have been rendered.
 
-use crate::analysis::landscape::InputFile;
+use crate::input::landscapes::loading::loader::cache::LoaderCache;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::scanning::inventory::{
-    FollowedReferences, has_file_in, list_referenced_names,
-};
+use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use crate::input::landscapes::scanning::inventory::{has_file_in, list_referenced_names};
 
 impl ManifestLoader<'_> {
     /// Whether a source is loaded for a referenced object, and has no Gardener object.
@@ -16,24 +15,28 @@ impl ManifestLoader<'_> {
         has_file_in(&inventory.suppliers.files, path) && !inventory.is_relevant(path)
     }
 
-    /// Returns all references so far, if one in `manifests` leads to a source that was skipped.
-    pub(crate) fn find_unfollowed_references(
+    /// Returns to `checkpoint` if a reference in `landscapes` leads to a source that was skipped.
+    /// They then have to be loaded again.
+    pub(crate) fn restart_for_references(
         &mut self,
-        mut manifests: Vec<InputFile>,
-    ) -> Option<FollowedReferences> {
+        landscapes: &[LandscapeManifests],
+        checkpoint: LoaderCache,
+    ) -> bool {
         let inventories: Vec<_> = self
             .revisions()
             .into_iter()
             .map(|revision| (revision.tree, self.inventory(revision, "")))
             .collect();
         if !inventories.iter().any(|(_, inventory)| inventory.has_skipped_sources()) {
-            return None;
+            return false;
         }
+        let sides = landscapes.iter().flat_map(|landscape| [&landscape.new, &landscape.old]);
+        let mut manifests = Vec::from_iter(sides.flatten().copied());
         manifests.sort_unstable_by_key(|manifest| manifest.file);
         manifests.dedup_by_key(|manifest| manifest.file);
         let mut names = list_referenced_names(&manifests, self.sources);
         if names.is_subset(&self.cache.referenced.names) {
-            return None;
+            return false;
         }
         let mut followed = self.cache.referenced.clone();
         followed.names.append(&mut names);
@@ -45,6 +48,10 @@ impl ManifestLoader<'_> {
             followed.suppliers.files.append(&mut found.files);
             followed.suppliers.deployers.append(&mut found.deployers);
         }
-        is_skipped.then_some(followed)
+        if is_skipped {
+            self.cache.restart(checkpoint);
+            self.cache.referenced = followed;
+        }
+        is_skipped
     }
 }

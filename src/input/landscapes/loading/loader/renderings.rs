@@ -11,7 +11,6 @@ use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::config::file::HelmRelease;
 use crate::base::source::FileId;
 use crate::base::source::rendering::{DataExtent, DataFile, Rendering};
-use crate::input::landscapes::loading::loader::cache::LoaderSnapshot;
 use crate::input::landscapes::loading::loader::repetition::RepeatableJob;
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::render_input::RenderInput;
@@ -28,10 +27,7 @@ pub(super) enum JobResult {
 impl ManifestLoader<'_> {
     /// Whether a revision has the files as the user has them, and not an older or edited form.
     pub(crate) fn is_original(&self, revision: Revision<'_>) -> bool {
-        revision.is_head
-            && !self.is_pinned(revision)
-            && self.cache.probe.is_none()
-            && self.cache.preview.is_none()
+        revision.is_head && !self.is_pinned(revision) && self.cache.probe.is_none()
     }
 
     pub(super) fn is_recorded(&self, revision: Revision<'_>, job: &RenderJob) -> bool {
@@ -115,8 +111,7 @@ impl ManifestLoader<'_> {
         let origin = recorder
             .and_then(|recorder| Some((Arc::clone(&recorder.trail), recorder.job.clone()?)));
         let repeatable = RepeatableJob {
-            loader: self.take_snapshot(),
-            options: self.options.clone(),
+            loader: Arc::clone(self.snapshot()),
             job: (result != JobResult::Refused).then(|| job.duplicate()),
             origin,
             paths,
@@ -151,18 +146,6 @@ impl ManifestLoader<'_> {
         let files =
             loaded.filter(|(file, path)| is_manifest_name(path) && !is_template(path, *file));
         files.map(|(file, path)| (path, file)).collect()
-    }
-
-    fn take_snapshot(&mut self) -> Arc<LoaderSnapshot> {
-        Arc::clone(self.cache.snapshot.get_or_insert_with(|| {
-            Arc::new(LoaderSnapshot {
-                head: Arc::new(self.head.clone()),
-                base: self.base.cloned(),
-                display_root: self.display_root.to_owned(),
-                exclude: self.exclude.clone(),
-                ignored: self.ignored.clone(),
-            })
-        }))
     }
 
     fn describe_file(&self, file: FileId, extent: DataExtent) -> DataFile {

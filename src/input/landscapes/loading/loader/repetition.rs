@@ -10,18 +10,16 @@ use std::sync::Arc;
 use crate::base::source::rendering::{RenderFailure, Rerender, Volatility};
 use crate::base::source::{FileId, Sources};
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::volatility::find_volatility;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::LoaderSnapshot;
 use crate::input::landscapes::loading::loader::cache::trail::{JobFocus, JobId, WalkTrail};
+use crate::input::landscapes::loading::loader::snapshot::LoaderSnapshot;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions, Renderer};
+use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::rendered::{split_documents, with_default_namespace};
+use crate::input::landscapes::rendering::volatility::find_volatility;
 use crate::input::repository::FileTree;
 
 pub(super) struct RepeatableJob {
     pub loader: Arc<LoaderSnapshot>,
-    pub options: RenderOptions,
     /// `None` if the job was refused before its renderer started. It stays refused.
     pub job: Option<RenderJob>,
     /// The way in which a deployer has led to the job.
@@ -43,17 +41,7 @@ impl RepeatableJob {
     ) -> Result<RenderJob, RenderFailure> {
         let (trail, id) = self.origin.as_ref().ok_or(RenderFailure::Undetermined)?;
         let mut sources = Sources::default();
-        let mut loader = ManifestLoader {
-            head: tree,
-            base: self.loader.base.as_ref(),
-            sources: &mut sources,
-            display_root: &self.loader.display_root,
-            exclude: &self.loader.exclude,
-            ignored: self.loader.ignored.clone(),
-            options: self.options.clone(),
-            cache: trail.create_cache(),
-        };
-        loader.cache.unedited = Some(Arc::clone(&self.loader.head));
+        let mut loader = self.loader.open(tree, &mut sources, trail.cache.with_inventories());
         loader.cache.probe = Some(ProbeMonitor::default());
         loader.cache.focus = Some(JobFocus::new(Arc::clone(trail), id.clone(), job));
         (trail.follow)(&mut loader, trail);
@@ -82,7 +70,7 @@ impl Rerender for AssertUnwindSafe<RepeatableJob> {
         validates: bool,
     ) -> Result<Vec<String>, RenderFailure> {
         let original = self.job.as_ref().ok_or(RenderFailure::Undetermined)?;
-        let mut tree = FileTree::clone(&self.loader.head);
+        let mut tree = self.loader.head.clone();
         let mut is_direct = true;
         for (file, path) in &self.paths {
             // A fix may have changed the source since it was read.
@@ -97,7 +85,8 @@ impl Rerender for AssertUnwindSafe<RepeatableJob> {
         if job.renderer == Renderer::Helm && !validates {
             job.skip_validation();
         }
-        let output = job.run(&tree, &self.options).map_err(|error| classify_error(&error))?;
+        let output =
+            job.run(&tree, &self.loader.options).map_err(|error| classify_error(&error))?;
         let add_namespace = |text: String| match &job.namespace {
             Some(namespace) => with_default_namespace(&text, namespace),
             None => text,
@@ -110,8 +99,6 @@ impl Rerender for AssertUnwindSafe<RepeatableJob> {
     }
 
     fn find_volatility(&self) -> Volatility {
-        let charts = self.job.iter().filter(|job| job.renderer == Renderer::Helm);
-        let paths = charts.flat_map(|job| &job.inputs).map(|input| &input.path);
-        paths.map(|path| find_volatility(&self.loader.head, path)).max().unwrap_or_default()
+        self.job.as_ref().map(|job| find_volatility(job, &self.loader.head)).unwrap_or_default()
     }
 }

@@ -115,13 +115,14 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     ) -> WalkResult {
         let inventory = loader.inventory(revision, "");
         if loader.is_original(revision) {
-            loader.cache.trail = Some(TrailRecorder::new(
+            loader.cache.trail = Some(TrailRecorder::new(WalkTrail {
                 deployer,
-                entries,
-                configured,
-                Self::follow_trail,
-                &loader.cache,
-            ));
+                entries: entries.to_vec(),
+                variables: configured.map(<[_]>::to_vec),
+                follow: Self::follow_trail,
+                cache: Box::new(loader.cache.with_inventories()),
+                parents: Default::default(),
+            }));
         }
         let mut walk = DeployerWalk {
             loader,
@@ -420,7 +421,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             if has_objects || !has_release {
                 self.loaded().manifests.push(*manifest);
             } else if let Some(probe) = &mut self.loader.cache.probe {
-                probe.releases.push(*manifest);
+                probe.releases.push(manifest.file);
             }
         }
         Batch { manifests, children }

@@ -3,10 +3,8 @@
 pub(crate) mod trail;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
-use ignore::gitignore::Gitignore;
 use trail::{JobFocus, TrailRecorder};
 
 use crate::analysis::landscape::InputFile;
@@ -17,15 +15,15 @@ use crate::input::landscapes::error::SourceFailure;
 use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::job_filter::JobFilter;
-use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
+use crate::input::landscapes::loading::loader::snapshot::LoaderSnapshot;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::rendering::queries::RenderAnswers;
+use crate::input::landscapes::rendering::queries::{JobKey, RenderAnswers};
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
 use crate::input::landscapes::scanning::mirrors::ListedReleases;
 use crate::input::landscapes::scanning::summary::SummaryCache;
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
-use crate::input::repository::{FileTree, SkipReason};
+use crate::input::repository::SkipReason;
 
 /// What has been loaded so far.
 #[derive(Default)]
@@ -35,7 +33,7 @@ pub(crate) struct LoaderCache {
     /// Inventories by revision and directory.
     pub inventories: HashMap<(bool, String), Arc<SourceInventory>>,
     pub referenced: FollowedReferences,
-    pub(super) summaries: SummaryCache,
+    pub summaries: SummaryCache,
     pub answers: Arc<RenderAnswers>,
     /// Whether the command runs no renderer.
     pub is_plain: bool,
@@ -80,26 +78,22 @@ pub(crate) struct LoaderCache {
     /// The values schemas that have been reported as not enforced.
     pub(super) skipped_schemas: HashSet<String>,
     pub failures: Vec<SourceFailure>,
-    /// Taken when the first job is recorded.
-    pub(super) snapshot: Option<Arc<LoaderSnapshot>>,
+    pub(super) snapshot: OnceLock<Arc<LoaderSnapshot>>,
     /// Set while a deployer is followed through the files as the user has them.
     pub trail: Option<TrailRecorder>,
     /// Set while a deployer is followed to one job.
     pub focus: Option<JobFocus>,
-    /// Set if the head has edits that are in no revision.
-    pub unedited: Option<Arc<FileTree>>,
     pub has_one_landscape: bool,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,
     /// Rendered and substituted texts by path.
     pub(super) generated: HashMap<String, Vec<InputFile>>,
-    pub outputs: HashMap<OutputKey, Arc<str>>,
-    /// The outputs that the base has, and that the change therefore does not affect.
-    pub base_outputs: HashSet<OutputKey>,
-    /// Set while an edit is being probed.
+    /// The jobs that the base has, and that the change therefore does not affect.
+    pub base_jobs: HashSet<JobKey>,
+    /// Whether all other jobs run even if their output is known.
+    pub repeats_jobs: bool,
+    /// Set while files are loaded with edits that are in no revision.
     pub probe: Option<ProbeMonitor>,
-    /// Set while an edit is being previewed.
-    pub preview: Option<PreviewMonitor>,
     /// Whether each destination is a landscape, because none are configured.
     pub is_discovering: bool,
     /// The name of the landscape that is being loaded.
@@ -109,17 +103,7 @@ pub(crate) struct LoaderCache {
 }
 
 impl LoaderCache {
-    /// Returns a cache with the parts that do not refer to [`Sources`].
-    pub(crate) fn for_probes(&self) -> Self {
-        Self {
-            summaries: self.summaries.clone(),
-            outputs: self.outputs.clone(),
-            base_outputs: self.base_outputs.clone(),
-            ..self.with_inventories()
-        }
-    }
-
-    /// Returns a cache that needs no further scan of the repository.
+    /// Returns a cache that needs no further scan of the repository, and refers to no source.
     pub(crate) fn with_inventories(&self) -> Self {
         Self {
             inventories: self.inventories.clone(),
@@ -136,10 +120,9 @@ impl LoaderCache {
     }
 
     /// Returns to a checkpoint, but keeps what was read and rendered since.
-    pub(crate) fn restart(&mut self, checkpoint: Self, referenced: FollowedReferences) {
+    pub(crate) fn restart(&mut self, checkpoint: Self) {
         let previous = std::mem::take(self);
         *self = Self {
-            referenced,
             files: previous.files,
             has_one_landscape: previous.has_one_landscape,
             summaries: previous.summaries,
@@ -147,8 +130,10 @@ impl LoaderCache {
             answers: previous.answers,
             outlines: previous.outlines,
             generated: previous.generated,
-            outputs: previous.outputs,
-            preview: previous.preview,
+            base_jobs: previous.base_jobs,
+            repeats_jobs: previous.repeats_jobs,
+            inline_files: previous.inline_files,
+            probe: previous.probe,
             ..checkpoint
         };
     }
@@ -176,21 +161,4 @@ pub(crate) struct DestinationUse {
     pub is_selected: bool,
     /// The texts of its manifests.
     pub texts: Revisions<BTreeSet<String>>,
-}
-
-/// Identifies the output of a job in any revision.
-#[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct OutputKey {
-    pub(super) fingerprint: String,
-    /// The inputs that differ from those of the base, each with a hash of its contents.
-    pub(super) changed_inputs: Vec<(String, u64)>,
-}
-
-/// What a loader has borrowed.
-pub(crate) struct LoaderSnapshot {
-    pub head: Arc<FileTree>,
-    pub base: Option<FileTree>,
-    pub display_root: PathBuf,
-    pub exclude: Gitignore,
-    pub ignored: Vec<String>,
 }

@@ -8,7 +8,7 @@ use crate::base::source::rendering::TextSelector;
 use crate::input::landscapes::deployers::Deployer;
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
+use crate::input::landscapes::loading::loader::cache::LoaderCache;
 use crate::input::landscapes::rendering::render::RenderJob;
 
 /// Identifies a job of a walk, whatever its values and patches are.
@@ -35,29 +35,16 @@ impl JobCounter {
     }
 }
 
-type FollowTrail = fn(&mut ManifestLoader<'_>, &WalkTrail);
-
 pub(crate) struct WalkTrail {
     pub deployer: &'static dyn Deployer,
     pub entries: Vec<String>,
     pub variables: Option<Vec<(String, String)>>,
     /// Walks again, with another loader.
-    pub follow: FollowTrail,
-    /// Set when the walk ends.
-    result: OnceLock<WalkedJobs>,
-}
-
-struct WalkedJobs {
-    /// Has the inventories, and the outputs of the jobs.
-    cache: Box<LoaderCache>,
-    /// The jobs whose output has objects of a deployer.
-    parents: HashSet<JobId>,
-}
-
-impl WalkTrail {
-    pub(crate) fn create_cache(&self) -> LoaderCache {
-        self.result.get().map(|result| result.cache.for_probes()).unwrap_or_default()
-    }
+    pub follow: fn(&mut ManifestLoader<'_>, &Self),
+    /// Has the inventories.
+    pub cache: Box<LoaderCache>,
+    /// The jobs whose output has objects of a deployer. Set when the walk ends.
+    pub parents: OnceLock<HashSet<JobId>>,
 }
 
 /// The state of a walk through the files as the user has them.
@@ -70,32 +57,18 @@ pub(crate) struct TrailRecorder {
     /// The files that this object is built from.
     pub upstream: Vec<FileId>,
     counter: JobCounter,
-    jobs: WalkedJobs,
+    parents: HashSet<JobId>,
 }
 
 impl TrailRecorder {
-    pub(crate) fn new(
-        deployer: &'static dyn Deployer,
-        entries: &[String],
-        variables: Option<&[(String, String)]>,
-        follow: FollowTrail,
-        cache: &LoaderCache,
-    ) -> Self {
-        let variables = variables.map(<[_]>::to_vec);
-        let trail = WalkTrail {
-            deployer,
-            entries: entries.to_vec(),
-            variables,
-            follow,
-            result: OnceLock::new(),
-        };
+    pub(crate) fn new(trail: WalkTrail) -> Self {
         Self {
             trail: Arc::new(trail),
             job: None,
             selectors: Arc::default(),
             upstream: Vec::new(),
             counter: JobCounter::default(),
-            jobs: WalkedJobs { cache: Box::new(cache.with_inventories()), parents: HashSet::new() },
+            parents: HashSet::new(),
         }
     }
 
@@ -103,15 +76,14 @@ impl TrailRecorder {
         self.job = Some(self.counter.identify(job));
     }
 
-    pub(crate) fn finish_job(&mut self, key: &OutputKey, output: &Arc<str>) {
-        self.jobs.cache.outputs.insert(key.clone(), Arc::clone(output));
+    pub(crate) fn finish_job(&mut self, output: &str) {
         if Mentions::read_groups(output).has_deployer_group {
-            self.jobs.parents.extend(self.job.clone());
+            self.parents.extend(self.job.clone());
         }
     }
 
     pub(crate) fn finish(self) {
-        self.trail.result.get_or_init(|| self.jobs);
+        self.trail.parents.get_or_init(|| self.parents);
     }
 }
 
@@ -142,7 +114,7 @@ impl JobFocus {
             self.found = Some(job);
             return None;
         }
-        let is_parent = self.trail.result.get().is_some_and(|result| result.parents.contains(&id));
+        let is_parent = self.trail.parents.get().is_some_and(|parents| parents.contains(&id));
         let is_definition =
             |path: &String| *path != self.id.entry_file && self.definitions.contains(path);
         let is_supplier = is_definition(&job.entry_file)

@@ -8,6 +8,7 @@ mod releases;
 mod standalone;
 
 use std::collections::{BTreeSet, HashSet};
+use std::sync::Arc;
 
 use super::SourceInventory;
 use crate::analysis::neighbors::references::find_referenced_kind;
@@ -170,10 +171,9 @@ impl Survey<'_> {
     }
 
     /// Returns the output, or why there is none.
-    fn render(&self, job: &mut RenderJob) -> Result<String, String> {
+    fn render(&self, job: &mut RenderJob) -> Result<Arc<str>, String> {
         let renderer = self.context.renderer.ok_or("this command runs no renderer")?;
-        let answer = renderer.run(job, self.context.tree);
-        answer.as_ref().as_ref().cloned().map_err(ToString::to_string)
+        renderer.run(job, self.context.tree).map_err(|error| error.to_string())
     }
 
     fn render_chart(&mut self, chart: &Chart, mut job: RenderJob) -> ChartOutput {

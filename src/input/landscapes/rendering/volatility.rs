@@ -1,7 +1,8 @@
 //! Recognizes the templates whose output can vary from run to run.
 
-use super::content::is_documentation;
 use crate::base::source::rendering::Volatility;
+use crate::input::landscapes::files::content::is_documentation;
+use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::repository::FileTree;
 
 /// The prefixes of the Helm functions whose result is random.
@@ -18,8 +19,13 @@ const RANDOM_FUNCTIONS: [&str; 10] = [
     "shuffle",
 ];
 
-/// Returns whether a file calls a function whose result varies. A second render shows which fields do.
-pub(crate) fn find_volatility(tree: &FileTree, path: &str) -> Volatility {
+/// Returns whether a chart calls a function whose result varies. A second render shows which fields do.
+pub(crate) fn find_volatility(job: &RenderJob, tree: &FileTree) -> Volatility {
+    let inputs = job.inputs.iter().filter(|_| job.renderer == Renderer::Helm);
+    inputs.map(|input| read_volatility(tree, &input.path)).max().unwrap_or_default()
+}
+
+fn read_volatility(tree: &FileTree, path: &str) -> Volatility {
     // An archive is not searched. Treating it as random costs one more render.
     if path.ends_with(".tgz") {
         return Volatility::Random;
