@@ -54,7 +54,9 @@ impl<'a> SourceLayout<'a> {
     pub(super) fn for_document(text: &'a str, document: &'a YamlDocument<'a>) -> Self {
         let tree = &document.tree;
         let entries = tree.ids().flat_map(|map| tree.written_pairs(map));
-        Self::new(text, tree, document.json).with_dashes_like(entries.copied())
+        // Kustomize reads a patch that starts with a bracket as JSON.
+        let json = document.json || text.trim_start().starts_with('[');
+        Self::new(text, tree, json).with_dashes_like(entries.copied())
     }
 
     /// Adopts the dash indentation of the first entry whose value is a block list.

@@ -111,10 +111,11 @@ impl<'q, 's> Search<'q, 's> {
         let entry = Place { span: key.extent, ..key.place };
         // An alias takes a string to an object, whatever its key is called.
         let may_have_anchor = sources.slice(entry).contains('&');
+        let objects = || render_marked_strings(rendering, sources, self.marked).objects.values();
         key.is_about_unread_text()
             && entry != key.place
             && !may_have_anchor
-            && render_marked_strings(rendering, sources, self.marked).has_arrival(entry)
+            && objects().any(|object| object.has_arrival(entry))
     }
 
     fn ask(&mut self, groups: &[Group]) -> Answer {

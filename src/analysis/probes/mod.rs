@@ -15,7 +15,7 @@ pub(crate) mod outcome;
 mod parameters;
 mod printed;
 mod problems;
-mod question;
+pub(crate) mod question;
 mod reading;
 mod scalars;
 mod spellings;

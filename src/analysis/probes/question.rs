@@ -106,7 +106,7 @@ impl<'s> Questioner<'s> {
 }
 
 /// Returns the documents of the original render.
-pub(super) fn read_output(rendering: &Rendering, sources: &Sources) -> Vec<String> {
+pub(crate) fn read_output(rendering: &Rendering, sources: &Sources) -> Vec<String> {
     unwrap_objects(rendering.output.iter().map(|file| sources.get(*file).text().to_owned()))
 }
 

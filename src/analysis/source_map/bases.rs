@@ -35,7 +35,7 @@ impl SourceMap<'_> {
     }
 
     /// Lists the inputs of a build that are no patches. A chart has none.
-    fn list_resources(&self, inputs: &[FileId]) -> Vec<FileId> {
+    pub(super) fn list_resources(&self, inputs: &[FileId]) -> Vec<FileId> {
         let mut patches = BTreeSet::new();
         let mut is_built = false;
         for &file in inputs {

@@ -5,26 +5,22 @@ use std::ops::Range;
 use serde_json::Value;
 
 use super::SourceMap;
+use super::trials::Effort;
 use crate::analysis::messages::quoted_unique_list;
 use crate::analysis::neighbors::object::CONFIG_MAP;
 use crate::analysis::template_outline::TemplateOutline;
 use crate::base::finding::{ErrorType, Finding};
-use crate::base::source::{Place, Source};
+use crate::base::source::{Source, Span};
 use crate::base::yaml::NodeValue;
 
 impl SourceMap<'_> {
-    /// Returns the help for a finding about such an entry. `origin` is the source of the rendered value.
-    pub(super) fn explain_empty_data(
-        &self,
-        finding: &Finding,
-        origin: Option<Place>,
-    ) -> Option<String> {
+    /// Returns the help for a finding about such an entry.
+    pub(super) fn explain_empty_data(&self, finding: &Finding, effort: Effort) -> Option<String> {
         let is_data =
             finding.field.after(["data"]).is_some() && finding.subject.kind() == CONFIG_MAP;
         if !is_data && finding.error_type != Some(ErrorType::Required) {
             return None;
         }
-        let file = self.find_template(finding.place)?;
         let key = finding.field.last_name();
         let advice = self.files.with_tree(finding.place, |tree| {
             if is_data {
@@ -35,17 +31,9 @@ impl SourceMap<'_> {
                 tree.value(finding.field.find_node(tree, tree.root()?)?) == NodeValue::Null;
             is_null.then_some("set that value, or correct its name in the template")
         })?;
-        let template = self.sources.get(file);
-        let origin =
-            origin.filter(|origin| origin.file == file).map(|origin| origin.span.range().start);
-        let mut entries = find_entries(template, key);
-        if entries.is_empty() && is_data {
-            entries = find_entries(template, "data");
-        }
-        if entries.len() > 1 {
-            entries.retain(|entry| origin.is_some_and(|offset| entry.contains(&offset)));
-        }
-        let entry = entries.first()?;
+        let key = self.find_template_key(finding.place, effort)?;
+        let template = self.sources.get(key.file);
+        let entry = find_extent(template, template.line_index(key.span.start));
         let outline = TemplateOutline::read(template.text());
         let actions = outline.actions.iter().filter(|action| entry.contains(&action.offset));
         // The later actions of a field are usually conditions around the next one.
@@ -68,27 +56,15 @@ fn is_empty(data: &Value, key: &str) -> bool {
     }
 }
 
-/// Returns the extent of each entry with this key. An action belongs to it at any indentation.
-fn find_entries(template: &Source, key: &str) -> Vec<Range<usize>> {
-    let mut entries: Vec<Range<usize>> = Vec::new();
-    let mut key_indentation = None;
-    for line in 0..template.line_starts().len() {
-        let span = template.line_span(line);
-        let code = template.slice(span).trim_start();
-        let indentation = span.len() - code.len();
-        let is_continued = key_indentation
-            .is_some_and(|outer| indentation > outer || code.is_empty() || code.starts_with("{{"));
-        if is_continued && let Some(entry) = entries.last_mut() {
-            entry.end = span.range().end;
-        } else if code
-            .split_once(':')
-            .is_some_and(|(name, _)| name.trim_matches(['"', '\'']) == key)
-        {
-            entries.push(span.range());
-            key_indentation = Some(indentation);
-        } else {
-            key_indentation = None;
-        }
-    }
-    entries
+/// Returns the extent of the entry that starts in a line. An action belongs to it at any indentation.
+fn find_extent(template: &Source, first: usize) -> Range<usize> {
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let key = template.line_span(first);
+    let lines = (first + 1..template.line_starts().len()).map(|line| template.line_span(line));
+    let continued = lines.take_while(|span| {
+        let line = template.slice(*span);
+        let code = line.trim_start();
+        indent(line) > indent(template.slice(key)) || code.is_empty() || code.starts_with("{{")
+    });
+    continued.fold(key, Span::to).range()
 }

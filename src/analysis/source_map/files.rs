@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use super::changed_lines::ChangedLines;
 use super::index::SourceIndex;
+use super::lost_entries::LostEntries;
 use super::overlays::OverlayGraph;
 use super::rendered_value::{RenderedValue, Word};
 use super::value_edits::{EditedValue, find_edited_values};
@@ -16,14 +17,14 @@ use crate::base::yaml::{self, Tree, YamlDocument};
 /// With more inputs than this, the manifests of other objects are not searched.
 const MAX_INPUTS: usize = 32;
 
-struct Cache<K, V>(RefCell<HashMap<K, Rc<V>>>);
+pub(super) struct Cache<K, V>(RefCell<HashMap<K, Rc<V>>>);
 
 impl<K: Hash + Eq, V> Cache<K, V> {
     fn new() -> Self {
         Self(RefCell::default())
     }
 
-    fn get(&self, key: K, compute: impl FnOnce() -> V) -> Rc<V> {
+    pub(super) fn get(&self, key: K, compute: impl FnOnce() -> V) -> Rc<V> {
         let known = self.0.borrow().get(&key).cloned();
         known.unwrap_or_else(|| {
             let value = Rc::new(compute());
@@ -54,6 +55,8 @@ pub(super) struct FileCache<'s> {
     overlays: Cache<usize, OverlayGraph>,
     /// By job, name and namespace.
     own_files: Cache<(usize, Word, Option<Word>), BTreeSet<FileId>>,
+    /// By the position of the rendering.
+    pub lost: Cache<usize, LostEntries>,
 }
 
 impl<'s> FileCache<'s> {
@@ -68,6 +71,7 @@ impl<'s> FileCache<'s> {
             groups: Cache::new(),
             overlays: Cache::new(),
             own_files: Cache::new(),
+            lost: Cache::new(),
         }
     }
 

@@ -264,8 +264,9 @@ impl IndexBuilder<'_> {
                     let label = Word::new(tree.key(key));
                     let outer = self.key.replace(label);
                     self.add_scalar(tree, key, true);
-                    if tree.key(key) == "name"
-                        && outer == Some(Word::new("parameters"))
+                    let is_parameter =
+                        tree.key(key) == "name" && outer == Some(Word::new("parameters"));
+                    if (is_parameter || tree.key(key) == "targetPath")
                         && let Some((_, last_key)) = tree.key(value).rsplit_once('.')
                     {
                         self.add_ending(tree, value, last_key, true);
@@ -318,7 +319,7 @@ impl IndexBuilder<'_> {
         }
     }
 
-    /// Adds the end of a scalar: the value of a generator's literal, or the last key of a Helm parameter.
+    /// Adds the end of a scalar: the value of a generator's literal, or the last key in a path of values.
     fn add_ending(&mut self, tree: &Tree<'_>, node: NodeId, ending: &str, is_key: bool) {
         let span = self.locate(tree, node).range();
         if let Some(offset) = self.text.get(span.clone()).and_then(|text| text.rfind(ending)) {

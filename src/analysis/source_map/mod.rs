@@ -15,6 +15,7 @@ mod empty_data;
 mod files;
 mod guesses;
 mod index;
+mod lost_entries;
 mod operations;
 mod origins;
 mod overlays;
@@ -75,11 +76,7 @@ impl<'s> SourceMap<'s> {
         if let Some(outer) = self.unwrap_inline(place) {
             return self.trace(outer).or(Some(outer));
         }
-        let origin = match self.find_likely_origin(place) {
-            Some(origin) => origin,
-            None if self.needs_file => start_of(self.find_entry_file(place)?),
-            None => return None,
-        };
+        let origin = self.find_likely_origin(place).or_else(|| self.find_required_file(place))?;
         Some(self.narrow(origin))
     }
 
@@ -288,6 +285,11 @@ impl<'s> SourceMap<'s> {
     fn find_entry_file(&self, place: Place) -> Option<FileId> {
         let entry = *self.sources.get(place.file).rendered_from()?.first()?;
         Some(self.find_template(place).unwrap_or(entry))
+    }
+
+    /// Returns the start of that file, if no location may stay in rendered text.
+    fn find_required_file(&self, place: Place) -> Option<Place> {
+        self.needs_file.then(|| self.find_entry_file(place).map(start_of))?
     }
 
     /// Maps a location in an inline manifest to the object that contains it.

@@ -98,11 +98,11 @@ impl Probe<'_, '_> {
         let twins = self.list_twins(&levels)?;
         (0..levels.len()).rev().find_map(|depth| {
             let source = self.find_source(levels[depth].node(), twins[depth])?;
-            let file = source.place.file;
-            let span = self.map.files.with_inner_tree(source.place, |input| {
-                self.descend(input, source.levels, &levels[depth..], key, name)
+            let place = source.place;
+            let span = self.map.files.with_inner_tree(place, |input| {
+                self.descend(input, source, &levels[depth..], key, name)
             })?;
-            Some(Place { file, span })
+            Some(Place { span, ..place })
         })
     }
 
@@ -170,7 +170,7 @@ impl Probe<'_, '_> {
     fn descend(
         &self,
         input: &Tree<'_>,
-        mut source: Vec<TreeStep>,
+        SourceNode { place: Place { file, .. }, levels: mut source }: SourceNode,
         rendered: &[TreeStep],
         key: Option<NodeId>,
         name: &str,
@@ -204,7 +204,11 @@ impl Probe<'_, '_> {
         let is_equal = input.value(found.node()) == tree.value(target)
             || input.key(found.node()) == tree.key(target)
             || input.key(found.node()).starts_with("${");
-        if rendered.len() > 1 && !is_equal {
+        // Other values may replace a list with one of the same length.
+        let is_replaced = rendered[1..].iter().any(|step| step.key().is_none())
+            && input.is_collection(found.node())
+            && !self.marked.has_arrival(Place { file, span: input.span(found.node()) });
+        if rendered.len() > 1 && !is_equal || is_replaced {
             return None;
         }
         match key {

@@ -6,6 +6,7 @@ use super::{Reach, SourceMap};
 use crate::base::finding::{Finding, Fix, Label};
 use crate::base::secrets::LocatedValue;
 use crate::base::source::{FileId, Place};
+use crate::base::yaml::Tree;
 
 /// Ends the message of a finding whose position no render could test.
 const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
@@ -18,12 +19,8 @@ impl SourceMap<'_> {
         let found = self.find_origin(finding);
         let origin = found.map(|origin| origin.place);
         let effort = Effort::for_finding(finding);
-        let replaced = self.explain_replaced_entry(finding);
-        for label in &mut finding.related {
-            let name = self.sources.slice(label.place);
-            let origin = self.find_place_origin(label.place, name, effort);
-            label.place = origin.map_or(label.place, |origin| origin.place);
-        }
+        let replaced = self.explain_lost_entry(finding);
+        self.relocate_labels(&mut finding.related, effort);
         if let Some(cause) = &mut finding.cause {
             let origin = self.find_place_origin(cause.place, cause.field.last_name(), effort);
             cause.place = origin.map_or(cause.place, |origin| origin.place);
@@ -33,7 +30,7 @@ impl SourceMap<'_> {
         }
         if let Some(help) = self
             .explain_quotes(finding, origin, effort)
-            .or_else(|| self.explain_empty_data(finding, origin))
+            .or_else(|| self.explain_empty_data(finding, effort))
             .or_else(|| self.explain_replaced_list(finding, origin?))
             .or(replaced)
         {
@@ -59,6 +56,29 @@ impl SourceMap<'_> {
         if origin.is_guess && effort != Effort::Guess && self.sources.probes.is_some() {
             finding.set_message(finding.to_message().append(GUESSED_LINE));
         }
+    }
+
+    /// The forms that one object has in several renders stay there, since they may share their origin.
+    fn relocate_labels(&self, labels: &mut [Label], effort: Effort) {
+        let places: Vec<Place> = labels.iter().map(|label| label.place).collect();
+        for Label { place, .. } in labels {
+            let origin = if places.iter().any(|other| self.are_namesakes(*place, *other)) {
+                self.find_required_file(*place)
+            } else {
+                let origin = self.find_place_origin(*place, self.sources.slice(*place), effort);
+                origin.map(|origin| origin.place)
+            };
+            *place = origin.unwrap_or(*place);
+        }
+    }
+
+    /// Whether two places have the same name of an object, and come from different inputs.
+    fn are_namesakes(&self, one: Place, other: Place) -> bool {
+        let find_name =
+            |tree: &Tree<'_>| Some(tree.span(tree.follow(tree.root()?, &["metadata", "name"])?));
+        self.sources.get(one.file).rendered_from() != self.sources.get(other.file).rendered_from()
+            && self.sources.slice(one) == self.sources.slice(other)
+            && self.files.with_tree(one, find_name) == Some(one.span)
     }
 
     pub(super) fn find_template(&self, place: Place) -> Option<FileId> {
@@ -117,8 +137,7 @@ impl SourceMap<'_> {
             (_, Some(place)) if self.is_in_diff(place) => FindingOrigin { place, is_guess: false },
             (Some(tested), _) => tested,
             _ if effort == Effort::Guess => FindingOrigin { place: guess?, is_guess: true },
-            _ if !self.needs_file => return None,
-            _ => FindingOrigin { place: start_of(self.find_entry_file(place)?), is_guess: true },
+            _ => FindingOrigin { place: self.find_required_file(place)?, is_guess: true },
         };
         origin.place = self.narrow(origin.place);
         // The input may have the value under a key that does not look secret.
@@ -154,7 +173,7 @@ impl SourceMap<'_> {
         certain.or_else(|| self.find_tested_origin(place, name, effort))
     }
 
-    fn is_in_diff(&self, place: Place) -> bool {
+    pub(super) fn is_in_diff(&self, place: Place) -> bool {
         let lines = self.files.lines(place.file);
         self.sources.change_of(place.file).is_some()
             && (lines.touches(place.span) || lines.follows_deletion(place.span))

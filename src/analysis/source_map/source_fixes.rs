@@ -41,10 +41,11 @@ impl SourceMap<'_> {
         Some(SourceFix { place: Place { span, ..origin.place }, text: None })
     }
 
-    /// Whether a finding is in the output of a renderer, and its fix cannot be made at its origin.
+    /// Whether the fix of a finding cannot be made at its origin, or would change a correct reference.
     pub(crate) fn lacks_source_fix(&self, finding: &mut Finding) -> bool {
-        self.sources.list_renderings(finding.place.file).next().is_some()
-            && self.trace_fix(finding).is_none()
+        let is_rendered = self.sources.list_renderings(finding.place.file).next().is_some();
+        is_rendered && self.trace_fix(finding).is_none()
+            || finding.fix.is_some() && self.explain_lost_entry(finding).is_some()
     }
 
     /// A renderer prints `535.10` as `535.1`, so quotes have to go around the written text.

@@ -120,8 +120,14 @@ impl<'s> SourceMap<'s> {
         let likely = self.trace(place);
         let mut refuted = Vec::new();
         let confirmed = self.search(start, self.find_outer(place).file, |search, path| {
+            let scalar = path.last()?;
             for value in path.iter().rev().take(MAX_LEVELS) {
                 let groups = self.list_guesses(place, search, value);
+                // The name of an entry is not where one of its fields comes from.
+                if !value.is_key && value.span != scalar.span && scalar.key == name {
+                    refuted.extend(groups.concat());
+                    continue;
+                }
                 // The renders so far may have the answer for a later group.
                 for effort in [Effort::Strings, effort] {
                     for guesses in groups.iter().filter(|guesses| !guesses.is_empty()) {

@@ -11,13 +11,14 @@ impl SourceMap<'_> {
         let expression = read(usage).strip_prefix("${")?;
         let name = expression.split(['}', ':', '=']).next()?;
         let data = self.sources.list_renderings(place.file).flat_map(|(_, job)| &job.data);
-        let keys = self.search(place, self.find_outer(place).file, |search, path| {
-            let key = RenderedValue { text: name, key: name, is_key: true, ..path.last()?.clone() };
-            Some(search.list_equal(&key, data))
-        })?;
         let find_value = |key| self.files.with_inner_tree(key, |tree| find_scalar_value(tree, key));
-        let mut values: Vec<Place> = keys.into_iter().filter_map(find_value).collect();
-        values.retain(|value| read(*value) == read(place));
+        let mut values = self.search(place, self.find_outer(place).file, |search, path| {
+            // A finding can mark a part of the value, such as its unit.
+            let whole = path.last()?;
+            let key = RenderedValue { text: name, key: name, is_key: true, ..whole.clone() };
+            let values = search.list_equal(&key, data).into_iter().filter_map(find_value);
+            Some(Vec::from_iter(values.filter(|value| read(*value) == whole.text)))
+        })?;
         values.dedup();
         let [only] = values[..] else { return None };
         Some(only)

@@ -144,16 +144,6 @@ pub(crate) struct MarkedOutput {
     pub objects: BTreeMap<[String; 3], MarkedObject>,
 }
 
-impl MarkedOutput {
-    /// Whether a marked text inside `place` reaches any object.
-    pub(crate) fn has_arrival(&self, place: Place) -> bool {
-        let mut markers = self.objects.values().flat_map(|object| &object.markers);
-        markers.any(|(_, origin)| {
-            origin.file == place.file && place.span.to(origin.span) == place.span
-        })
-    }
-}
-
 #[derive(Debug)]
 pub(crate) struct MarkedObject {
     /// The manifest without the markers.
@@ -163,6 +153,12 @@ pub(crate) struct MarkedObject {
 }
 
 impl MarkedObject {
+    /// Whether a marked text inside `place` reaches it.
+    pub(crate) fn has_arrival(&self, place: Place) -> bool {
+        let mut origins = self.markers.iter().map(|(_, origin)| origin);
+        origins.any(|origin| origin.file == place.file && place.span.to(origin.span) == place.span)
+    }
+
     /// Lists the marked inputs that have reached a key or value.
     pub(crate) fn list_origins(&self, span: Span) -> Vec<Place> {
         let count = |end: usize| self.markers.partition_point(|(offset, _)| *offset <= end);

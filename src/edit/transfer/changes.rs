@@ -185,6 +185,13 @@ fn format_steps<'t>(steps: impl Iterator<Item = Step<'t>>) -> String {
     parts.collect::<String>().trim_start_matches('.').to_owned()
 }
 
+fn sort_items(tree: &Tree<'_>, list: NodeId) -> Vec<String> {
+    let mut items =
+        Vec::from_iter(tree.items(list).iter().map(|item| tree.to_json(*item).to_string()));
+    items.sort_unstable();
+    items
+}
+
 impl<'t> Comparison<'t, '_> {
     fn push(&mut self, member: Step<'t>, operation: Operation<'t>) {
         let steps = || self.ancestors.iter().map(|(step, _)| *step);
@@ -212,9 +219,11 @@ impl<'t> Comparison<'t, '_> {
                 self.compare_maps(old, new);
                 true
             }
-            (NodeValue::Sequence, NodeValue::Sequence) => {
-                self.compare_lists(old, new, matches!(step, Step::Key("versions")))
-            }
+            (NodeValue::Sequence, NodeValue::Sequence) => self.compare_lists(
+                old,
+                new,
+                matches!(step, Step::Key("versions" | "capabilityFlavors")),
+            ),
             // A template renders an unquoted empty string as null.
             (NodeValue::Null, NodeValue::String("")) => true,
             _ => current.to_json(old) == intended.to_json(new),
@@ -262,8 +271,10 @@ impl<'t> Comparison<'t, '_> {
         let new_names = identify_items(intended, new);
         if (old_names.len(), new_names.len()) != (old_items.len(), new_items.len()) {
             let mut pairs = old_items.iter().zip(new_items).enumerate();
-            return old_items.len() == new_items.len()
-                && pairs.all(|(index, (old, new))| self.compare(Step::Index(index), *old, *new));
+            return is_unordered && sort_items(current, old) == sort_items(intended, new)
+                || old_items.len() == new_items.len()
+                    && pairs
+                        .all(|(index, (old, new))| self.compare(Step::Index(index), *old, *new));
         }
         let Pairing { mut members, mut removed } = pair_by_key(&old_names, &new_names);
         // A map that takes the place of another has only been renamed.

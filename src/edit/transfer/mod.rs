@@ -77,7 +77,7 @@ pub(crate) struct Transfer<'a> {
     pub inputs: &'a [FileId],
     /// The text that the object should be rendered as.
     pub intended: &'a str,
-    /// Only its path and its template count.
+    /// The object as it is rendered without any edit.
     pub manifest: &'a Source,
     pub kept_comments: KeptComments,
     /// The source files of another landscape, from which a new item is copied if they have it.
@@ -94,9 +94,8 @@ impl Transfer<'_> {
         mut rendered: String,
         render: &mut dyn FnMut(&FileTexts) -> Option<String>,
     ) -> Result<(), Vec<UnresolvedChange>> {
-        let original = rendered.clone();
         let initial = texts.clone();
-        let planned = changed_paths(&original, self.intended);
+        let planned = changed_paths(self.manifest.text(), self.intended);
         // The number of origins that had no effect, by path.
         let mut failures: HashMap<String, usize> = HashMap::new();
         let mut rounds = 0..MAX_ROUNDS;
@@ -114,7 +113,7 @@ impl Transfer<'_> {
             let (trial, mut failed) = match attempt.unwrap_or(Err(first)) {
                 Ok(attempt) => attempt,
                 Err(change) => {
-                    let locate = || self.locate(change.path.clone(), &original, texts);
+                    let locate = || self.locate(change.path.clone(), texts);
                     unresolved.push(self.blame_template(change, &changes).unwrap_or_else(locate));
                     blocked.push(first.section.clone());
                     continue;
@@ -135,7 +134,7 @@ impl Transfer<'_> {
                     let is_unplanned =
                         |path: &String| !planned.iter().any(|planned| path.starts_with(planned));
                     if let Some(path) = remaining.into_iter().flatten().find(is_unplanned)
-                        && let change = self.locate(path, &original, texts)
+                        && let change = self.locate(path, texts)
                         && change.obstacle == TransferObstacle::ShiftedPatch
                     {
                         unresolved.push(change);
@@ -224,8 +223,8 @@ impl Transfer<'_> {
     }
 
     /// Finds where to make a change by hand. If `path` is part of a new item, that is its list.
-    fn locate(&self, path: String, original: &str, edited: &FileTexts) -> UnresolvedChange {
-        let manifests = ManifestPair::parse(original, self.intended);
+    fn locate(&self, path: String, edited: &FileTexts) -> UnresolvedChange {
+        let manifests = ManifestPair::parse(self.manifest.text(), self.intended);
         let changes = manifests.list_changes();
         let unedited = FileTexts::new();
         let mut masked = self.mask(&unedited);
@@ -311,8 +310,8 @@ pub(crate) fn renamed_paths(current: &str, intended: &str) -> Vec<String> {
     list_paths(current, intended, |change| matches!(change.operation, Operation::Rename { .. }))
 }
 
-/// Returns the first field in which two manifests differ. The order of versions does not count,
-/// because a chart may sort them.
+/// Returns the first field in which two manifests differ. The order of versions and flavors does
+/// not count, because a chart may sort them, and another landscape may list them in its own.
 pub(crate) fn first_difference(current: &str, intended: &str) -> Option<String> {
     changed_paths(current, intended).into_iter().next()
 }

@@ -99,7 +99,11 @@ impl<'t> OriginFinder<'t> {
         for parent in self.list_collections(tree, parents) {
             let source = self.documents[parent.document].tree();
             let child = follow_step(source, parent.node, step).map(|child| source.target(child));
-            origins.extend(child.map(|node| Origin { node, ..parent }));
+            // A deployer may substitute the name of an item.
+            let computed = source.items(parent.node).iter().copied().filter(|item| {
+                identity_node(source, *item).is_some_and(|name| source.key(name).contains("${"))
+            });
+            origins.extend(child.into_iter().chain(computed).map(|node| Origin { node, ..parent }));
         }
         origins.extend(self.list_by_names(tree, step, node));
         let mut counts = HashMap::new();

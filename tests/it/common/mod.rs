@@ -46,3 +46,14 @@ pub fn formats_but(command: &str, others: &[&str]) -> Vec<String> {
     }
     formats
 }
+
+/// Copies the repository with two landscapes that has this layout.
+pub(crate) fn copy_stages(layout: &str) -> Dir {
+    let fixture = format!("testdata/fixtures/stages/{layout}");
+    let dir = Dir::new();
+    for path in files_below(&fixture) {
+        let name = path.strip_prefix(root().join(&fixture)).unwrap();
+        dir.write(name.to_str().unwrap(), std::fs::read(&path).unwrap());
+    }
+    dir
+}

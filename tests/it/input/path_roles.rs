@@ -1,6 +1,6 @@
 //! A chart or overlay gives the same answer, whichever option names it.
 
-use crate::common::{Dir, files_below, root};
+use crate::common::{Dir, copy_stages};
 
 const NOW: &str = "--now 2027-01-01";
 
@@ -16,16 +16,6 @@ const LAYOUTS: [(&str, &[(&str, &str)]); 2] = [
         ],
     ),
 ];
-
-fn open(layout: &str) -> Dir {
-    let fixture = format!("testdata/fixtures/stages/{layout}");
-    let dir = Dir::new();
-    for path in files_below(&fixture) {
-        let name = path.strip_prefix(root().join(&fixture)).unwrap();
-        dir.write(name.to_str().unwrap(), std::fs::read(&path).unwrap());
-    }
-    dir
-}
 
 /// Returns the exit code, the output and the messages.
 fn run(dir: &Dir, command: &str) -> (u8, String, String) {
@@ -46,7 +36,7 @@ fn answer(dir: &Dir, command: &str) -> (u8, String) {
 fn assert_agreement(commands: &[&str], prepare: fn(&Dir)) -> (u8, String) {
     let mut first = None;
     for (layout, paths) in LAYOUTS {
-        let dir = open(layout);
+        let dir = copy_stages(layout);
         prepare(&dir);
         for (dev, live) in paths {
             for command in commands {
@@ -117,7 +107,7 @@ fn the_old_revision_of_lint_is_rendered() {
 #[test]
 #[ignore = "needs kustomize"]
 fn an_overlay_without_settings_is_rendered() {
-    let dir = open("overlays");
+    let dir = copy_stages("overlays");
     let expected = answer(&dir, "maintain drafts/api.yaml --landscape live --now 2027-04-01");
     let compared = run(&dir, &format!("diff dev live {NOW}")).1;
     std::fs::remove_file(dir.path().join(".cpcap.yaml")).unwrap();
@@ -135,7 +125,7 @@ fn an_overlay_without_settings_is_rendered() {
 #[test]
 #[ignore = "needs helm and kustomize"]
 fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
-    let dir = open("overlays");
+    let dir = copy_stages("overlays");
     dir.write("export.txt", std::fs::read(dir.path().join("base/profile.yaml")).unwrap());
     // A shared file can be validated as it is written, but no other answer omits its patches.
     for (command, expected) in [
@@ -157,7 +147,7 @@ fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
 #[test]
 #[ignore = "needs kustomize"]
 fn a_named_base_is_built_with_each_of_its_overlays() {
-    let dir = open("overlays");
+    let dir = copy_stages("overlays");
     for command in ["table base/profile.yaml", "maintain drafts/api.yaml --with base/profile.yaml"]
     {
         let (code, output, messages) = run(&dir, &format!("{command} {NOW}"));
@@ -172,7 +162,7 @@ fn a_named_base_is_built_with_each_of_its_overlays() {
 #[test]
 #[ignore = "needs helm"]
 fn values_beside_a_chart_belong_to_the_releases_that_list_them() {
-    let dir = open("chart");
+    let dir = copy_stages("chart");
     let expected = answer(&dir, &format!("diff dev/values.yaml live/values.yaml {NOW}"));
     for landscape in ["dev", "live"] {
         let old = format!("{landscape}/values.yaml");
@@ -187,7 +177,7 @@ fn values_beside_a_chart_belong_to_the_releases_that_list_them() {
 #[test]
 #[ignore = "needs helm"]
 fn two_inputs_of_one_release_are_not_reported_as_equal() {
-    let dir = open("chart");
+    let dir = copy_stages("chart");
     let (code, _, messages) = run(&dir, "diff chart/values.yaml live/values.yaml --landscape live");
     assert!(code == 2 && messages.contains("inputs of the same source"), "{messages}");
 }
@@ -195,7 +185,7 @@ fn two_inputs_of_one_release_are_not_reported_as_equal() {
 #[test]
 #[ignore = "needs kustomize"]
 fn a_hook_reads_a_date_in_a_base_as_kustomize_does() {
-    let dir = open("overlays");
+    let dir = copy_stages("overlays");
     for landscape in ["dev", "live"] {
         dir.write(&format!("{landscape}/kustomization.yaml"), "resources: [../base]\n");
     }
@@ -215,7 +205,7 @@ fn a_hook_reads_a_date_in_a_base_as_kustomize_does() {
 #[test]
 #[ignore = "needs kustomize"]
 fn a_manifest_is_compared_with_its_copy_as_it_is_written() {
-    let dir = open("overlays");
+    let dir = copy_stages("overlays");
     dir.write("base/web.yaml", std::fs::read(dir.path().join("drafts/api.yaml")).unwrap());
     dir.write(
         "base/kustomization.yaml",
@@ -230,7 +220,7 @@ fn a_manifest_is_compared_with_its_copy_as_it_is_written() {
 #[test]
 #[ignore = "needs kustomize"]
 fn an_unlisted_overlay_is_compared_on_request() {
-    let dir = open("overlays");
+    let dir = copy_stages("overlays");
     dir.write("stage/kustomization.yaml", "resources: [../dev]\n");
     let expected = answer(&dir, &format!("diff dev live {NOW}"));
     assert_eq!(answer(&dir, &format!("diff stage live --render {NOW}")), expected);

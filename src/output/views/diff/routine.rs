@@ -180,7 +180,8 @@ fn explain_indirect_removal(
     if impact.kind() != ImpactKind::Removed || sources.change_of(impact.old?.file).is_some() {
         return None;
     }
-    SourceMap::new(sources).explain_lost_value(object.item.file, &impact.entry.as_ref()?.name)
+    let name = &impact.entry.as_ref()?.name;
+    SourceMap::new(sources).explain_lost_value(object.item.name_at(), std::iter::empty(), name)
 }
 
 /// Describes one change, or several siblings.

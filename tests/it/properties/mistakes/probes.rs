@@ -3,7 +3,7 @@
 use std::os::unix::fs::PermissionsExt as _;
 
 use super::layout::{Layout, read_fixture};
-use crate::common::{Dir, formats, git};
+use crate::common::{Dir, copy_stages, formats, git};
 
 /// Runs a command, and counts the renderers that it starts.
 pub(super) fn count_renders(dir: &Dir, command: &str) -> usize {
@@ -48,6 +48,20 @@ fn the_number_of_renders_does_not_depend_on_the_mistakes() {
         let renders = count_renders(&dir, "lint") - needed;
         assert!((1..=17).contains(&renders), "{layout:?}: {renders}");
         assert_eq!(git(dir.path(), &["status", "--porcelain"]), "");
+    }
+}
+
+#[test]
+#[ignore = "needs helm and kustomize"]
+fn a_warning_about_several_landscapes_takes_no_further_render() {
+    for (layout, candidate) in [("chart", "chart@live#"), ("overlays", "live#")] {
+        let dir = copy_stages(layout);
+        git(dir.path(), &["init", "-q", "-b", "main"]);
+        assert_eq!(count_renders(&dir, "lint"), 2, "{layout}");
+        assert_eq!(count_renders(&dir, "lint --format sarif"), 2, "{layout}");
+        let report = dir.run(&["lint"]).stdout;
+        assert!(report.contains("shoot/ambiguous-profile"), "{report}");
+        assert!(report.contains(&format!("{candidate}CloudProfile/example")), "{report}");
     }
 }
 
