@@ -43,7 +43,7 @@ impl DataText<'_> {
                 || is_object_at(tree, self.root))
     }
 
-    pub(crate) fn is_merge_patch(&self) -> bool {
+    pub(super) fn is_merge_patch(&self) -> bool {
         !self.is_values && self.document.tree.items(self.root).is_empty()
     }
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use super::changed_lines::ChangedLines;
 use super::index::SourceIndex;
-use super::lost_entries::LostEntries;
+use super::lost_entries::RenderingEntries;
 use super::overlays::OverlayGraph;
 use super::rendered_value::{RenderedValue, Word};
 use super::value_edits::{EditedValue, find_edited_values};
@@ -56,7 +56,7 @@ pub(super) struct FileCache<'s> {
     /// By job, name and namespace.
     own_files: Cache<(usize, Word, Option<Word>), BTreeSet<FileId>>,
     /// By the position of the rendering.
-    pub lost: Cache<usize, LostEntries>,
+    pub entries: Cache<usize, RenderingEntries>,
 }
 
 impl<'s> FileCache<'s> {
@@ -71,7 +71,7 @@ impl<'s> FileCache<'s> {
             groups: Cache::new(),
             overlays: Cache::new(),
             own_files: Cache::new(),
-            lost: Cache::new(),
+            entries: Cache::new(),
         }
     }
 

@@ -24,7 +24,6 @@ mod probed;
 mod quoting;
 mod relocation;
 mod rendered_value;
-mod replaced_lists;
 mod source_fixes;
 mod trials;
 mod value_edits;

@@ -89,7 +89,7 @@ impl SourceMap<'_> {
     }
 
     /// Passes each operation whose `path` starts with `pointer` to `select`, with the rest of that path.
-    fn find_only_operation(
+    pub(super) fn find_only_operation(
         &self,
         manifest: FileId,
         pointer: &str,

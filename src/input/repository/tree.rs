@@ -243,7 +243,8 @@ impl FileTree {
 
     /// Returns the ID of a file whose contents are exactly those that git stores under it.
     pub(crate) fn find_object_id(&self, path: &str) -> Option<&str> {
-        self.entries.get(path).filter(|entry| entry.filter_path.is_none())?.id.as_deref()
+        let entry = self.entries.get(path).filter(|entry| entry.filter_path.is_none())?;
+        entry.id.as_deref().filter(|_| !matches!(entry.storage, FileStorage::Unavailable(_)))
     }
 
     /// Reads a file as it would be checked out.

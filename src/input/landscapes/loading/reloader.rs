@@ -2,7 +2,7 @@
 //!
 //! This is how `check` finds out whether an edit matters, and how a command verifies its own.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 use std::path::Path;
 use std::sync::Arc;
@@ -51,7 +51,7 @@ pub(crate) struct Reloaded {
     /// The paths that were read as plain manifests.
     pub plain_paths: BTreeSet<String>,
     /// The files whose deployer objects were rendered completely.
-    pub followed_paths: HashSet<String>,
+    pub followed_paths: BTreeSet<String>,
     pub jobs: Vec<RenderJob>,
     pub destinations: BTreeMap<String, DestinationUse>,
 }
@@ -77,7 +77,7 @@ impl Reloaded {
         }
         self.destinations = take(&mut loader.cache.destinations);
         self.plain_paths = take(&mut loader.cache.loaded_paths);
-        self.followed_paths = take(&mut loader.cache.deployer_paths);
+        self.followed_paths = loader.cache.deployer_paths.drain().collect();
         self.paths = &loader.cache.rendered_paths | &self.plain_paths;
         for path in &self.followed_paths {
             self.paths.extend([path, tree.real_path(path)].map(str::to_owned));

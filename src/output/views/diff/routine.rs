@@ -181,7 +181,7 @@ fn explain_indirect_removal(
         return None;
     }
     let name = &impact.entry.as_ref()?.name;
-    SourceMap::new(sources).explain_lost_value(object.item.name_at(), std::iter::empty(), name)
+    SourceMap::new(sources).explain_loss(object.item.name_at(), std::iter::empty(), name)
 }
 
 /// Describes one change, or several siblings.
