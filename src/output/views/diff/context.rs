@@ -3,8 +3,11 @@
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources};
+use crate::compare::impact::{Impact, ImpactKind};
+use crate::compare::plan::ChangedObject;
 use crate::compare::verdict::{AssessedItem, Assessment};
 
 /// What is needed to describe an item.
@@ -20,6 +23,20 @@ impl<'a> ReportContext<'a> {
     /// The items that get an entry.
     pub(super) fn items(self) -> impl Iterator<Item = &'a AssessedItem<'a>> {
         self.assessment.list_shown(self.expand)
+    }
+
+    /// Says why an entry is gone although the change does not edit the file that has it.
+    pub(super) fn explain_indirect_removal(
+        self,
+        object: &ChangedObject<'_>,
+        impact: &Impact<'_>,
+    ) -> Option<String> {
+        let is_gone = impact.kind() == ImpactKind::Removed || impact.is_removed();
+        if !is_gone || self.sources.change_of(impact.old?.file).is_some() {
+            return None;
+        }
+        let name = &impact.entry.as_ref()?.name;
+        SourceMap::new(self.sources).explain_loss(object.item.name_at(), std::iter::empty(), name)
     }
 
     /// Returns `file:line:column`, or an empty string. Objects that were read from a cluster or a

@@ -306,6 +306,7 @@ fn add_explanation<'a>(
         location => cause.location = location,
     }
     entry.details.push(cause);
+    entry.add_detail("reason", context.explain_indirect_removal(object, edits[0]));
 }
 
 /// Lists few effects in full. Otherwise, lists one for each kind of risk other than `first`, and one of

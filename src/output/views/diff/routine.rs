@@ -11,7 +11,6 @@ use super::projects::{describe_claims, describe_overrides};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::messages::group_by_key;
-use crate::analysis::source_map::SourceMap;
 use crate::base::finding::Subject;
 use crate::compare::impact::{
     ChangeValue, FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind,
@@ -170,20 +169,6 @@ fn repeats_default_image(object: &ChangedObject<'_>, impact: &Impact<'_>) -> boo
     !impact.images.is_empty() && object.impacts.iter().any(is_same)
 }
 
-/// Says why an entry is gone although the change does not edit the file that has it.
-fn explain_indirect_removal(
-    context: ReportContext<'_>,
-    object: &ChangedObject<'_>,
-    impact: &Impact<'_>,
-) -> Option<String> {
-    let sources = context.sources;
-    if impact.kind() != ImpactKind::Removed || sources.change_of(impact.old?.file).is_some() {
-        return None;
-    }
-    let name = &impact.entry.as_ref()?.name;
-    SourceMap::new(sources).explain_loss(object.item.name_at(), std::iter::empty(), name)
-}
-
 /// Describes one change, or several siblings.
 pub(super) fn describe_changes<'a>(
     context: ReportContext<'a>,
@@ -217,7 +202,7 @@ pub(super) fn describe_changes<'a>(
         };
     }
     entry.add_detail("effect", description.effect());
-    entry.add_detail("cause", explain_indirect_removal(context, object, impact));
+    entry.add_detail("cause", context.explain_indirect_removal(object, impact));
     let projects = &object.projects;
     entry.add_detail("projects", describe_claims(projects, impact, context.expand));
     entry.add_detail("overrides", describe_overrides(projects, impacts, context.expand));
