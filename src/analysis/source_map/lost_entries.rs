@@ -27,7 +27,7 @@ const PROFILE_NAMES: [&[&str]; 3] =
 /// The list entries of one rendering.
 #[derive(Default)]
 pub(super) struct RenderingEntries {
-    /// The names in each profile of the output, by the name of that.
+    /// The names of the entries in the output, by the name of their profile.
     rendered: HashMap<String, HashSet<String>>,
     written: HashMap<String, Vec<WrittenEntry>>,
 }

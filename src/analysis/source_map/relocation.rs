@@ -58,7 +58,7 @@ impl SourceMap<'_> {
         }
     }
 
-    /// The forms that one object has in several renders stay there, since they may share their origin.
+    /// Objects of one name from several renders are shown as rendered, since they may share their origin.
     fn relocate_labels(&self, labels: &mut [Label], effort: Effort) {
         let places: Vec<Place> = labels.iter().map(|label| label.place).collect();
         for Label { place, .. } in labels {
@@ -72,7 +72,7 @@ impl SourceMap<'_> {
         }
     }
 
-    /// Whether two places have the same name of an object, and come from different inputs.
+    /// Whether two places mark equal names of objects that come from different inputs.
     fn are_namesakes(&self, one: Place, other: Place) -> bool {
         let find_name =
             |tree: &Tree<'_>| Some(tree.span(tree.follow(tree.root()?, &["metadata", "name"])?));

@@ -311,7 +311,7 @@ pub(crate) fn renamed_paths(current: &str, intended: &str) -> Vec<String> {
 }
 
 /// Returns the first field in which two manifests differ. The order of versions and flavors does
-/// not count, because a chart may sort them, and another landscape may list them in its own.
+/// not count, because a chart may sort them, and a promoted version keeps its own order.
 pub(crate) fn first_difference(current: &str, intended: &str) -> Option<String> {
     changed_paths(current, intended).into_iter().next()
 }

@@ -11,6 +11,7 @@ mod mentions;
 mod named;
 mod overlay_root;
 mod preview;
+mod reloader;
 mod rendering;
 mod scanning;
 mod selection;

@@ -9,7 +9,7 @@ use crate::base::source::{FileId, Source};
 use crate::input::landscapes::files::hunks::CodeLines;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::probe_monitor::EarlyEnd;
-use crate::input::landscapes::loading::reloader::{Reloaded, Reloader};
+use crate::input::landscapes::reloader::{Reloaded, Reloader};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 
 /// A part of the repository that can be loaded on its own.

@@ -16,7 +16,6 @@ pub(super) mod overlaps;
 mod patch_errors;
 pub(super) mod placeholders;
 pub(super) mod probe_monitor;
-pub(super) mod reloader;
 pub(super) mod roots;
 pub(super) mod search;
 pub(super) mod sources;

@@ -14,9 +14,9 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::reloader::Reloaded;
 use crate::input::landscapes::loading::roots::list_target_inputs;
 use crate::input::landscapes::preview::{FileUsers, LandscapePreview};
+use crate::input::landscapes::reloader::Reloaded;
 use crate::input::landscapes::rendering::helm::ChartFiles;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::rendering::render::RenderJob;

@@ -10,7 +10,6 @@ mod jobs;
 mod references;
 mod renderings;
 mod repetition;
-pub(crate) mod snapshot;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;

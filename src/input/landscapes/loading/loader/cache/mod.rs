@@ -1,10 +1,12 @@
 //! What a loader has read, rendered and reported so far.
 
+pub(crate) mod snapshot;
 pub(crate) mod trail;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
+use snapshot::LoaderSnapshot;
 use trail::{JobFocus, TrailRecorder};
 
 use crate::analysis::landscape::InputFile;
@@ -15,7 +17,6 @@ use crate::input::landscapes::error::SourceFailure;
 use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::job_filter::JobFilter;
-use crate::input::landscapes::loading::loader::snapshot::LoaderSnapshot;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
 use crate::input::landscapes::rendering::queries::{JobKey, RenderAnswers};
 use crate::input::landscapes::scanning::charts::Chart;

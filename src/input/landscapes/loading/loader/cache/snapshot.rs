@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use ignore::gitignore::Gitignore;
 
-use super::ManifestLoader;
-use super::cache::LoaderCache;
+use super::LoaderCache;
 use crate::base::source::Sources;
+use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::render::RenderOptions;
 use crate::input::repository::FileTree;
 
