@@ -54,6 +54,7 @@ impl SourceMap<'_> {
         }
         let removed = removed.map(|place| self.sources.slice(self.find_value(place)));
         let name = removed.map(|text| text.trim_matches(QUOTES)).or(finding.value.as_deref())?;
+        let name = Some(name).filter(|name| !name.is_empty())?;
         let reason = self.explain_loss(finding.place, labels, name)?;
         Some(finding.help.iter().fold(reason, |first, help| format!("{first}. Otherwise: {help}")))
     }

@@ -2,9 +2,13 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use serde_json::Value;
+
 use crate::base::revisions::Revisions;
+use crate::base::yaml;
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, is_documentation, parse_documents, refers_to_gardener_kind,
+    MAX_NESTING, contains_gardener_objects, is_documentation, parse_documents,
+    refers_to_gardener_kind,
 };
 use crate::input::landscapes::files::data_tree::DataNode;
 use crate::input::landscapes::files::hunks::{TextChange, contains_word, is_control_line};
@@ -14,7 +18,7 @@ use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::archives::{Member, is_archive, list_members};
 use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, join_path, split_path};
+use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// The files that describe a chart. Raising its version is routine, and changes no object.
 const CHART_METADATA: [&str; 7] = [
@@ -319,4 +323,17 @@ fn list_parts(text: &str) -> HashSet<String> {
 
 fn is_chart_metadata(path: &str) -> bool {
     CHART_METADATA.contains(&split_path(path).1) || is_archive(path)
+}
+
+/// Returns whether two revisions of a YAML file differ only in formatting, even inside inline
+/// patches and values.
+pub(crate) fn has_same_data(path: &str, old: &str, new: &str) -> bool {
+    (is_manifest_name(path) || split_path(path).1 == "Kustomization")
+        && parse_data(old).is_some_and(|old| Some(old) == parse_data(new))
+}
+
+fn parse_data(text: &str) -> Option<Vec<Value>> {
+    let is_valid = yaml::read(text).iter().all(|document| document.problems.is_empty());
+    let documents = parse_documents(text).into_iter().filter(|document| !document.is_null());
+    is_valid.then(|| documents.map(|document| yaml::parse_strings(document, MAX_NESTING)).collect())
 }

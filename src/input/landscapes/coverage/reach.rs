@@ -20,13 +20,12 @@ use crate::base::coverage::{UNREAD_EDIT, UNTRACED_EDIT};
 use crate::base::revisions::Revisions;
 use crate::base::source::GapEffect;
 use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
-use crate::input::landscapes::coverage::edited_inputs::is_object_input;
+use crate::input::landscapes::coverage::edited_inputs::{has_same_data, is_object_input};
 use crate::input::landscapes::coverage::scripts::{DeployScript, find_deploy_scripts};
 use crate::input::landscapes::coverage::templates::{
     TEMPLATE_HELP, TemplateReferences, has_changed_code, list_unfilled_templates,
     list_unread_templates,
 };
-use crate::input::landscapes::files::content::has_same_data;
 use crate::input::landscapes::files::content::{
     find_syntax_error, has_only_kubernetes_objects, is_documentation, is_tool_settings,
 };

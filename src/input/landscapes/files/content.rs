@@ -18,7 +18,7 @@ use crate::input::landscapes::files::hunks::first_word;
 use crate::input::landscapes::files::mentions::{
     Mentions, has_gardener_kind_name, is_gardener_kind,
 };
-use crate::input::repository::{is_manifest_name, split_path};
+use crate::input::repository::split_path;
 
 /// How many levels of YAML inside strings are parsed.
 pub(crate) const MAX_NESTING: usize = 3;
@@ -335,17 +335,4 @@ pub(crate) fn has_only_objects(text: &str) -> bool {
 
 pub(crate) fn read_documents(text: &str) -> Vec<YamlDocument<'_>> {
     yaml::read_with_placeholders(text, Substitution::AmbiguousMarkers, &|_| true)
-}
-
-/// Returns whether two revisions of a YAML file differ only in formatting, even inside inline
-/// patches and values.
-pub(crate) fn has_same_data(path: &str, old: &str, new: &str) -> bool {
-    (is_manifest_name(path) || split_path(path).1 == "Kustomization")
-        && parse_data(old).is_some_and(|old| Some(old) == parse_data(new))
-}
-
-fn parse_data(text: &str) -> Option<Vec<Value>> {
-    let is_valid = yaml::read(text).iter().all(|document| document.problems.is_empty());
-    let documents = parse_documents(text).into_iter().filter(|document| !document.is_null());
-    is_valid.then(|| documents.map(|document| yaml::parse_strings(document, MAX_NESTING)).collect())
 }

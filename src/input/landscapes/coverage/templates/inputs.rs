@@ -3,12 +3,12 @@
 use std::collections::{BTreeSet, HashMap};
 
 use crate::base::coverage::UNTRACED_EDIT;
+use crate::input::landscapes::coverage::edited_inputs::has_same_data;
 use crate::input::landscapes::coverage::templates::inline::list_object_variables;
 use crate::input::landscapes::coverage::templates::variables::{
     Definition, add_indirect_variables, find_definitions, list_variables,
 };
 use crate::input::landscapes::coverage::templates::{TEMPLATE_HELP, add_template_gap, is_unread};
-use crate::input::landscapes::files::content::has_same_data;
 use crate::input::landscapes::files::content::{
     find_syntax_error, is_documentation, is_spiff_template, top_level_value,
 };

@@ -22,7 +22,7 @@ mod templates;
 mod tracing;
 
 use std::cell::OnceCell;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
 use edit::{Edit, EditScope, Patch};
@@ -150,6 +150,7 @@ impl EditAnalysis<'_, '_> {
 
     fn probe(&mut self, patches: &[(usize, Patch)]) -> Outcome {
         let mut files = Vec::new();
+        let mut archives = HashMap::new();
         for (index, EditedInput { path, member, change }) in self.inputs.iter().enumerate() {
             let mut replacements = Vec::new();
             let mut nodes = Vec::new();
@@ -166,10 +167,12 @@ impl EditAnalysis<'_, '_> {
             };
             let mut contents = text.into_bytes();
             if let Some(member) = member {
-                let mut members = list_members(self.loader.head, path);
+                // Several inputs can be in one archive, and its last contents have them all.
+                let members =
+                    archives.entry(path).or_insert_with(|| list_members(self.loader.head, path));
                 members.retain(|other| other.path != *member);
                 members.push(Member { path: member.clone(), contents });
-                contents = pack(&members).unwrap_or_default();
+                contents = pack(members).unwrap_or_default();
             }
             files.push((path.clone(), contents));
         }

@@ -33,7 +33,9 @@ use crate::input::landscapes::deployers::{
     DeployerKind, ObjectReference, is_source_object, list_implied_objects,
 };
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{ObjectIdentity, has_same_data, object_identities};
+use crate::input::landscapes::files::content::{
+    ObjectIdentity, object_identities, parse_documents,
+};
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
 use crate::input::landscapes::rendering::queries::RenderQueries;
@@ -356,9 +358,15 @@ impl<'a> ManifestLoader<'a> {
 
     /// Like `is_changed`, but ignores the comments and formatting of a YAML file.
     pub(crate) fn has_changed_data(&self, path: &str) -> bool {
-        let read = |tree: &FileTree| String::from_utf8(tree.read(path).ok()?).ok();
-        let is_same = || Some(has_same_data(path, &read(self.base?)?, &read(self.head)?));
-        self.is_changed(path) && is_same() != Some(true)
+        let parse = |tree: &FileTree| {
+            let text = String::from_utf8(tree.read(path).ok()?).ok()?;
+            let is_valid =
+                crate::base::yaml::read(&text).iter().all(|document| document.problems.is_empty());
+            is_valid.then(|| parse_documents(&text))
+        };
+        self.is_changed(path)
+            && (!is_manifest_name(path)
+                || self.base.and_then(parse).is_none_or(|old| Some(old) != parse(self.head)))
     }
 
     pub(crate) fn is_unrendered(&self, path: &str) -> bool {
