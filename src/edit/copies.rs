@@ -195,14 +195,12 @@ impl SourceLayout<'_> {
                 let mut pairs = Vec::new();
                 self.collect_entries(node, &mut pairs);
                 let existing = pairs.iter().filter_map(|&(name, node)| {
-                    Some(FragmentEntry::Named(name.to_owned(), self.expand(node, map.get(name)?)))
+                    Some(FragmentEntry::new(name, self.expand(node, map.get(name)?)))
                 });
                 let added = map
                     .iter()
                     .filter(|(name, _)| pairs.iter().all(|pair| pair.0 != name.as_str()))
-                    .map(|(name, value)| {
-                        FragmentEntry::Named(name.clone(), Fragment::Flow(value.clone()))
-                    });
+                    .map(|(name, value)| FragmentEntry::new(name, Fragment::Flow(value.clone())));
                 Fragment::Map(existing.chain(added).collect())
             }
             (NodeKind::Sequence(items), Json::Array(values))

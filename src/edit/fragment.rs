@@ -25,11 +25,15 @@ pub(crate) enum Fragment {
 pub(crate) enum FragmentEntry {
     /// An existing key and value, copied with their comments.
     Kept(NodeId, NodeId),
-    New(&'static str, Fragment),
-    /// A new entry whose key is only known at run time.
     Named(String, Fragment),
     /// A new entry whose key is written verbatim.
     Raw(String, Fragment),
+}
+
+impl FragmentEntry {
+    pub(crate) fn new(name: &str, value: Fragment) -> Self {
+        Self::Named(name.to_owned(), value)
+    }
 }
 
 pub(crate) struct FragmentItem {
@@ -76,9 +80,6 @@ impl SourceLayout<'_> {
                     FragmentEntry::Kept(key, value) => {
                         (self.tree.key(*key).to_owned(), self.tree.to_json(*value))
                     }
-                    FragmentEntry::New(name, value) => {
-                        ((*name).to_owned(), self.evaluate_fragment(value))
-                    }
                     FragmentEntry::Named(name, value) | FragmentEntry::Raw(name, value) => {
                         (name.clone(), self.evaluate_fragment(value))
                     }
@@ -114,9 +115,6 @@ impl SourceLayout<'_> {
         join_flow_members(pairs.iter().map(|pair| match pair {
             FragmentEntry::Kept(key, value) => {
                 self.slice(self.start(*key), self.entry_end((*key, *value))).to_owned()
-            }
-            FragmentEntry::New(name, value) => {
-                format!("{}: {}", self.render_string(name), self.render_flow(value))
             }
             FragmentEntry::Named(name, value) => {
                 format!("{}: {}", self.render_string(name), self.render_flow(value))
@@ -166,7 +164,6 @@ impl SourceLayout<'_> {
                     lines.push(self.reindent(self.start(*key), end, column));
                     continue;
                 }
-                FragmentEntry::New(name, value) => (self.render_string(name), value),
                 FragmentEntry::Named(name, value) => (self.render_string(name), value),
                 FragmentEntry::Raw(name, value) => (name.clone(), value),
             };

@@ -78,9 +78,7 @@ impl SourceLayout<'_> {
                 let mut entries = Vec::new();
                 for (name, node) in &pairs {
                     let fragment = map.get(*name).map(|value| self.imitate(*node, value));
-                    entries.extend(
-                        fragment.map(|fragment| FragmentEntry::Named((*name).to_owned(), fragment)),
-                    );
+                    entries.extend(fragment.map(|fragment| FragmentEntry::new(name, fragment)));
                 }
                 let is_new = |name: &str| pairs.iter().all(|(known, _)| *known != name);
                 for (name, value) in map.iter().filter(|(name, _)| is_new(name)) {
@@ -89,7 +87,7 @@ impl SourceLayout<'_> {
                     });
                     let fragment = sibling
                         .map_or_else(|| build_plain(value), |node| self.imitate(node, value));
-                    entries.push(FragmentEntry::Named(name.clone(), fragment));
+                    entries.push(FragmentEntry::new(name, fragment));
                 }
                 Fragment::Map(entries).flow_if(is_flow)
             }
@@ -115,7 +113,6 @@ pub(crate) fn build_plain(value: &Json) -> Fragment {
     };
     let mut entries = Vec::from_iter(map);
     entries.stable_sort_by_key(|(name, _)| *name != "name");
-    let build =
-        |(name, value): (&String, &Json)| FragmentEntry::Named(name.clone(), build_plain(value));
+    let build = |(name, value): (&String, &Json)| FragmentEntry::new(name, build_plain(value));
     Fragment::Map(entries.into_iter().map(build).collect())
 }

@@ -22,7 +22,7 @@ impl SourceLayout<'_> {
         if let Some(edit) = existing.and_then(|entry| self.update_commented_value(entry, &value)) {
             return Some(edit);
         }
-        let entry = [FragmentEntry::Named(name.to_owned(), value)];
+        let entry = [FragmentEntry::new(name, value)];
         let neighbour = self.own_entry(map, beside);
         let replaced = if instead { existing.or(neighbour) } else { existing };
         let Some(old) = replaced else {
@@ -164,7 +164,7 @@ pub(crate) fn prepend_entries(
 pub(super) fn string_entries(entries: &[(&str, &str)]) -> Vec<FragmentEntry> {
     entries
         .iter()
-        .map(|&(key, value)| FragmentEntry::Named(key.to_owned(), Fragment::Flow(value.into())))
+        .map(|&(key, value)| FragmentEntry::new(key, Fragment::Flow(value.into())))
         .collect()
 }
 
@@ -187,7 +187,7 @@ pub(crate) fn insert_entry_after(
         layout.insert_after(
             map,
             (previous.key, previous.value),
-            &[FragmentEntry::New(name, Fragment::Flow(value))],
+            &[FragmentEntry::new(name, Fragment::Flow(value))],
         )
     })
 }

@@ -175,9 +175,7 @@ impl SourceLayout<'_> {
                             };
                             forget(comments, &(start..extend(self.entry_end((*key, *value)))));
                         }
-                        FragmentEntry::New(_, value)
-                        | FragmentEntry::Named(_, value)
-                        | FragmentEntry::Raw(_, value) => {
+                        FragmentEntry::Named(_, value) | FragmentEntry::Raw(_, value) => {
                             let is_block = is_block && !matches!(value, Fragment::Node(_));
                             self.forget_copied_comments(value, is_block, comments);
                         }
@@ -207,7 +205,7 @@ impl SourceLayout<'_> {
         match value {
             Fragment::Map(entries) => {
                 for entry in entries {
-                    if let FragmentEntry::New(_, value) | FragmentEntry::Named(_, value) = entry {
+                    if let FragmentEntry::Named(_, value) = entry {
                         self.attach_to_items(value, replaced, comments);
                     }
                 }

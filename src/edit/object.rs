@@ -135,7 +135,7 @@ impl<'a> ObjectEditor<'a> {
         self.expected_at(path)?
             .as_object_mut()?
             .insert(name.to_owned(), layout.evaluate_fragment(&value));
-        let pair = FragmentEntry::New(name, value);
+        let pair = FragmentEntry::new(name, value);
         self.push(layout.insert_above(map, key, &[pair]));
         Some(())
     }

@@ -152,8 +152,7 @@ pub(crate) fn remove_duplicate_item(
     let (list, index) = innermost_item?;
     let items = tree.items(list);
     let entry = *items.get(index)?;
-    let span = tree.span(entry);
-    let is_inside = span.start <= finding_span.start && finding_span.end <= span.end;
+    let is_inside = tree.span(entry).contains(finding_span);
     let mut earlier = items[..index].iter().take(MAX_COMPARISONS);
     if !is_inside || !earlier.any(|earlier| is_same(tree, *earlier, entry)) {
         return None;

@@ -105,7 +105,7 @@ pub(crate) fn scalar_to_reference(
     };
     let layout = SourceLayout::for_collection(tree, text, map);
     let mut entries = string_entries(fields);
-    entries.push(FragmentEntry::New("name", Fragment::Flow(name.into())));
+    entries.push(FragmentEntry::new("name", Fragment::Flow(name.into())));
     (!name.is_empty() && tree.raw(value, text).trim_matches(['"', '\'']) == name).then(|| {
         layout.replace(
             layout.content_start(value),

@@ -28,16 +28,12 @@ impl SourceLayout<'_> {
             (NodeKind::Mapping(_), Json::Object(map)) => {
                 let existing = tree.entries(model).filter_map(|entry| {
                     let name = tree.key(entry.key);
-                    Some(FragmentEntry::Named(
-                        name.to_owned(),
-                        self.style_like(entry.value, map.get(name)?),
-                    ))
+                    Some(FragmentEntry::new(name, self.style_like(entry.value, map.get(name)?)))
                 });
-                let added = map.iter().filter(|(name, _)| tree.get(model, name).is_none()).map(
-                    |(name, value)| {
-                        FragmentEntry::Named(name.clone(), Fragment::Flow(value.clone()))
-                    },
-                );
+                let added = map
+                    .iter()
+                    .filter(|(name, _)| tree.get(model, name).is_none())
+                    .map(|(name, value)| FragmentEntry::new(name, Fragment::Flow(value.clone())));
                 Fragment::Map(existing.chain(added).collect()).flow_if(self.is_flow(model))
             }
             (NodeKind::Sequence(items @ [.., last]), Json::Array(values)) => {

@@ -187,8 +187,7 @@ fn find_enclosing_child(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -
         let bounds = tree.span(id);
         // An insertion after a bracket is not between the brackets.
         let closed = tree.raw(id, text).starts_with(['[', '{']) && span.start == bounds.end;
-        (bounds.start <= span.start && span.end <= bounds.end && !closed && is_collection(tree, id))
-            .then_some(id)
+        (bounds.contains(span) && !closed && is_collection(tree, id)).then_some(id)
     };
     match tree.node(node).kind {
         NodeKind::Sequence(items) => {
@@ -288,9 +287,8 @@ impl TreeComparison<'_, '_, '_, '_> {
         if self.patch.inside(span).next().is_some() {
             let is_blank = |text: &str| text.trim().is_empty();
             // The node was deleted entirely.
-            if self.patch.inside(span).any(|edit| {
-                edit.span.start <= span.start && span.end <= edit.span.end && is_blank(&edit.text)
-            }) {
+            if self.patch.inside(span).any(|edit| edit.span.contains(span) && is_blank(&edit.text))
+            {
                 return true;
             }
             return self.old_text.get(span.range()).is_some() && self.are_children_preserved(id);

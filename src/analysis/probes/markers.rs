@@ -164,7 +164,7 @@ pub(crate) fn render_marked_guesses(
         if !rendering.is_helm && extent != DataExtent::Parts {
             let texts = parsed.list_texts().into_iter().filter(DataText::is_editable);
             let spans: Vec<Span> = texts.map(|text| text.document.tree.span(text.root)).collect();
-            let is_editable = |place: &Place| spans.iter().any(|span| span.to(place.span) == *span);
+            let is_editable = |place: &Place| spans.iter().any(|span| span.contains(place.span));
             places.retain(|place| place.file != file || is_editable(place));
         }
     }
@@ -177,21 +177,25 @@ fn render_marked(
     places: BTreeSet<Place>,
 ) -> MarkedOutput {
     let markers = Markers::new();
-    let numbered = Vec::from_iter(&places);
+    let numbered = Vec::from_iter(places);
     let mut edits = Vec::new();
     for (number, place) in numbered.iter().enumerate() {
-        let is_quoted = sources.slice(**place).starts_with(['"', '\'']);
+        let is_quoted = sources.slice(*place).starts_with(['"', '\'']);
         let end = place.span.end - u32::from(is_quoted);
         edits.push((place.file, Edit::new(Span { start: end, end }, markers.format(number))));
     }
     let output =
         if edits.is_empty() { None } else { render_with_edits(rendering, sources, edits).ok() };
     let mut objects = BTreeMap::new();
+    let mut places = BTreeMap::from_iter(numbered.iter().map(|place| (*place, 0)));
     for marked in output.into_iter().flatten() {
         let (text, found) = markers.remove(&marked);
         let identity = yaml::read(&text).first().and_then(|object| identify_object(&object.tree));
-        let locate = |(offset, number): (usize, usize)| Some((offset, **numbered.get(number)?));
-        let markers = found.into_iter().filter_map(locate).collect();
+        let locate = |(offset, number): (usize, usize)| Some((offset, *numbered.get(number)?));
+        let markers = Vec::from_iter(found.into_iter().filter_map(locate));
+        for place in BTreeSet::from_iter(markers.iter().map(|(_, place)| *place)) {
+            *places.entry(place).or_default() += 1;
+        }
         objects.extend(identity.map(|identity| (identity, MarkedObject { text, markers })));
     }
     MarkedOutput { guesses: Vec::new(), places, objects }

@@ -21,8 +21,7 @@ impl SourceMap<'_> {
         if self.sources.change_of(place.file)?.is_in_base() {
             return self.locate_removal(place);
         }
-        let lines = self.files.lines(place.file);
-        (lines.touches(place.span) || lines.follows_deletion(place.span)).then_some(place)
+        self.is_in_diff(place).then_some(place)
     }
 
     /// Locates the first edit of the finding's object, if that is rendered from the finding's file.

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use super::value_edits::EditedValue;
-use super::{Reach, SourceMap, contains, rate_field};
+use super::rendered_value::QUOTES;
+use super::{Reach, SourceMap, rate_field};
 use crate::analysis::landscape::kustomize::{find_directory, join_paths, normalize_path};
 use crate::base::source::{FileChange, Place};
 
@@ -18,13 +18,12 @@ impl SourceMap<'_> {
         if self.find_edit(entry, &[], Reach::Entry).is_some() {
             return None;
         }
-        let name = self.sources.slice(entry);
-        let name = name.trim_matches(['"', '\'']);
+        let name = self.sources.slice(entry).trim_matches(QUOTES);
         let mentions =
             |file, span| list_words(self.sources.get(file).slice(span)).any(|word| word == name);
         let edits = self.files.edits(manifest)?;
         let mut removals =
-            edits.iter().filter(|edit| edit.new.is_none() && is_in_object(edit, object));
+            edits.iter().filter(|edit| edit.new.is_none() && edit.is_in(object.span));
         let edit = removals
             .clone()
             .find(|edit| edit.old.is_some_and(|extent| mentions(old, extent.whole)))
@@ -42,7 +41,7 @@ impl SourceMap<'_> {
         let edits = self.files.edits(object.file)?;
         let (_, edit) = edits
             .iter()
-            .filter(|edit| is_in_object(edit, object))
+            .filter(|edit| edit.is_in(object.span))
             .filter_map(|edit| Some((rate_field(&edit.key, fields)?, edit)))
             .max_by_key(|(rating, _)| *rating)?;
         self.locate_value_edit(edit, old, object.file)
@@ -99,11 +98,6 @@ impl SourceMap<'_> {
             Some(Place { file: new, span })
         })
     }
-}
-
-fn is_in_object(edit: &EditedValue, object: Place) -> bool {
-    let span = edit.new.map(|new| new.whole).or(edit.parent);
-    span.is_some_and(|span| contains(object.span, span))
 }
 
 fn list_words(text: &str) -> impl Iterator<Item = &str> {

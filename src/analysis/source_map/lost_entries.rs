@@ -3,9 +3,9 @@
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
+use super::SourceMap;
 use super::operations::is_index;
 use super::rendered_value::{QUOTES, find_identity};
-use super::{SourceMap, contains};
 use crate::analysis::embedded::string_field;
 use crate::analysis::messages::quoted;
 use crate::analysis::probes::markers::render_marked_strings;
@@ -97,7 +97,7 @@ impl SourceMap<'_> {
         let renders = &sources.probes.as_deref()?.marked[position];
         let has_entry = |list: &Place| {
             let mut names = written.iter().map(|entry| entry.name);
-            names.any(|name| name.file == list.file && contains(list.span, name.span))
+            names.any(|name| name.file == list.file && list.span.contains(name.span))
         };
         let arrives = |list: &Place| {
             let mut objects = render_marked_strings(rendering, sources, renders).objects.iter();

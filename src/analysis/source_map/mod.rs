@@ -33,7 +33,7 @@ mod wrapper;
 use std::cmp::Reverse;
 
 use crate::base::finding::Finding;
-use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
+use crate::base::source::{Embedding, FileChange, FileId, Place, Sources};
 
 pub(crate) use changed_lines::compare_sources;
 use files::FileCache;
@@ -146,13 +146,7 @@ impl<'s> SourceMap<'s> {
             self.files.with_tree(place, |tree| Some(list_enclosures(tree, place.span.start)))?;
         let mut is_in_item = true;
         for enclosure in enclosures {
-            let inside: Vec<&EditedValue> = edits
-                .iter()
-                .filter(|edit| {
-                    let span = edit.new.map(|new| new.whole).or(edit.parent);
-                    span.is_some_and(|span| contains(enclosure.span, span))
-                })
-                .collect();
+            let inside = Vec::from_iter(edits.iter().filter(|edit| edit.is_in(enclosure.span)));
             let best = inside
                 .iter()
                 .min_by_key(|edit| (Reverse(rate_field(&edit.key, fields)), edit.new.is_none()));
@@ -317,10 +311,6 @@ impl<'s> SourceMap<'s> {
         let span = self.files.lines(place.file).narrow(place.span);
         Place { span, ..place }
     }
-}
-
-fn contains(outer: Span, inner: Span) -> bool {
-    outer.start <= inner.start && inner.end <= outer.end
 }
 
 fn covers(extent: Option<Extent>, place: Place) -> bool {

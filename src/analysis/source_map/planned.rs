@@ -2,7 +2,7 @@
 //!
 //! No input has the new text yet, so an input that resembles it belongs to something else.
 
-use super::{SourceMap, contains, covers};
+use super::{SourceMap, covers};
 use crate::base::source::{FileId, Place};
 
 impl SourceMap<'_> {
@@ -15,7 +15,7 @@ impl SourceMap<'_> {
         }
         let added = edit.new?.whole;
         self.search(place, place.file, |search, path| {
-            let mut enclosing = path.iter().rev().filter(|value| !contains(added, value.span));
+            let mut enclosing = path.iter().rev().filter(|value| !added.contains(value.span));
             let origin = enclosing.find_map(|value| search.find_likely(value, false))?;
             Some(origin.place)
         })

@@ -1,10 +1,15 @@
 //! Expresses the fix of a rendered value as an edit of what the user wrote.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use super::SourceMap;
 use super::rendered_value::QUOTES;
 use super::trials::{Effort, FindingOrigin};
+use crate::analysis::probes::markers::render_marked_strings;
 use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::source::{Place, Source, Span};
+use crate::base::source::rendering::Rendering;
+use crate::base::source::{FileId, Place, Source, Span};
 use crate::base::yaml;
 
 /// What a fix may change in the values or in a patch.
@@ -46,6 +51,20 @@ impl SourceMap<'_> {
         let is_rendered = self.sources.list_renderings(finding.place.file).next().is_some();
         is_rendered && self.trace_fix(finding).is_none()
             || finding.fix.is_some() && self.explain_lost_entry(finding).is_some()
+    }
+
+    /// Whether the string at `origin` reaches other objects than the `fixed` ones. `--fix` leaves it then.
+    pub(crate) fn is_shared(&self, origin: Place, fixed: &BTreeSet<FileId>) -> bool {
+        let count_users = |(position, rendering): (usize, &Rendering)| {
+            let renders = &self.sources.probes.as_deref()?.marked[position];
+            rendering.data.iter().find(|data| data.file == origin.file)?;
+            render_marked_strings(rendering, self.sources, renders).places.get(&origin).copied()
+        };
+        let own = Vec::from_iter(fixed.iter().flat_map(|file| self.sources.list_renderings(*file)));
+        let all = self.sources.renderings.iter().map(Arc::as_ref).enumerate();
+        // The other releases are not rendered for a text that has no marker.
+        own.first().copied().and_then(count_users).is_some()
+            && all.filter_map(count_users).sum::<usize>() > own.len()
     }
 
     /// A renderer prints `535.10` as `535.1`, so quotes have to go around the written text.
@@ -104,7 +123,7 @@ impl SourceMap<'_> {
         let span = self.files.with_tree(place, locate)?;
         let is_word = |text: &str| !text.is_empty() && !text.contains('\n') && !text.contains(": ");
         let old = self.sources.get(place.file).slice(span);
-        (span.to(edit.span) == span && is_word(old) && (span != edit.span || is_word(&edit.text)))
+        (span.contains(edit.span) && is_word(old) && (span != edit.span || is_word(&edit.text)))
             .then_some((span, edit))
     }
 

@@ -212,7 +212,7 @@ impl<'s> SourceMap<'s> {
         let read = |marked: &'s MarkedOutput| {
             let arrivals =
                 self.read_marked(place, marked, |probe| probe.list_arrivals(place.span))?;
-            let is_tested = |guess: &Place| marked.places.contains(guess);
+            let is_tested = |guess: &Place| marked.places.contains_key(guess);
             let origin = guesses.iter().copied().find(|guess| arrivals.contains(guess));
             Some(
                 origin.ok_or_else(|| guesses.iter().copied().filter(is_tested).collect::<Vec<_>>()),

@@ -18,6 +18,13 @@ pub(super) struct EditedValue {
     pub parent: Option<Span>,
 }
 
+impl EditedValue {
+    /// Whether `span` has the value in the new revision, or has lost it.
+    pub(super) fn is_in(&self, span: Span) -> bool {
+        self.new.map(|new| new.whole).or(self.parent).is_some_and(|own| span.contains(own))
+    }
+}
+
 #[derive(Clone, Copy)]
 pub(super) struct Extent {
     /// The value with its key.

@@ -24,8 +24,7 @@ impl<'t> LocatedValue<'t> {
     /// Finds the value at `span`. The span of a key finds the value of that key.
     pub(crate) fn at(tree: &'t Tree<'t>, span: Span) -> Option<Self> {
         let mut value = Self::root(tree)?;
-        let is_within =
-            |outer: Span| outer != span && outer.start <= span.start && span.end <= outer.end;
+        let is_within = |outer: Span| outer != span && outer.contains(span);
         while is_within(tree.span(value.node)) {
             value = match tree.node(value.node).kind {
                 NodeKind::Mapping(pairs) => {

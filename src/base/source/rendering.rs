@@ -1,6 +1,6 @@
 //! What is kept of a run of Helm or Kustomize, in order to repeat it with edited inputs.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, HashMap};
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 use std::sync::{Arc, OnceLock};
@@ -138,8 +138,8 @@ pub(crate) struct MarkedRenders {
 pub(crate) struct MarkedOutput {
     /// What a trial was asked to test.
     pub guesses: Vec<Place>,
-    /// What has a marker.
-    pub places: BTreeSet<Place>,
+    /// What has a marker, with the number of objects that it reaches.
+    pub places: BTreeMap<Place, usize>,
     /// By kind, namespace and name. There are none if the render failed.
     pub objects: BTreeMap<[String; 3], MarkedObject>,
 }
@@ -156,7 +156,7 @@ impl MarkedObject {
     /// Whether a marked text inside `place` reaches it.
     pub(crate) fn has_arrival(&self, place: Place) -> bool {
         let mut origins = self.markers.iter().map(|(_, origin)| origin);
-        origins.any(|origin| origin.file == place.file && place.span.to(origin.span) == place.span)
+        origins.any(|origin| origin.file == place.file && place.span.contains(origin.span))
     }
 
     /// Lists the marked inputs that have reached a key or value.

@@ -67,6 +67,11 @@ impl Span {
         self.end <= self.start
     }
 
+    /// Whether `inner` lies within the span.
+    pub(crate) fn contains(self, inner: Self) -> bool {
+        self.start <= inner.start && inner.end <= self.end
+    }
+
     /// The smallest span that covers both.
     #[must_use]
     pub fn to(self, other: Self) -> Self {

@@ -234,13 +234,11 @@ impl<'a> LandscapeFixes<'a> {
 
 fn trace_fixes(outcome: &LintOutcome, loaded: &LoadedInputs<'_>) -> Vec<(Finding, SourceFix)> {
     let map = SourceMap::new(&loaded.sources);
-    let is_rendered =
-        |finding: &&Finding| loaded.sources.list_renderings(finding.place.file).next().is_some();
     // A running version may also be written as an override, and so has no fixed place.
     let is_version =
         |finding: &Finding| is_drift(finding) && finding.field.last_name() == "version";
     let fixable =
         outcome.findings.iter().filter(|finding| finding.fix.is_some() && !is_version(finding));
     let trace = |mut finding: Finding| map.trace_fix(&mut finding).map(|fix| (finding, fix));
-    fixable.filter(is_rendered).cloned().filter_map(trace).collect()
+    fixable.cloned().filter_map(trace).collect()
 }

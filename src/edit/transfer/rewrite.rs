@@ -160,7 +160,7 @@ impl<'a> FragmentBuilder<'a> {
             {
                 FragmentEntry::Kept(*key, *value)
             } else {
-                FragmentEntry::Named(name.to_owned(), self.build_item(entry.value).value)
+                FragmentEntry::new(name, self.build_item(entry.value).value)
             }
         });
         let value = Fragment::Map(entries.collect()).flow_if(is_flow);

@@ -165,11 +165,10 @@ fn override_entry(
         map = child;
         missing = &missing[1..];
     }
-    let nest =
-        |value, key: &&str| Fragment::Map(vec![FragmentEntry::Named((*key).to_owned(), value)]);
+    let nest = |value, key: &&str| Fragment::Map(vec![FragmentEntry::new(key, value)]);
     let leaf = Fragment::Flow(value.into());
     let nested = missing[1..].iter().rev().fold(leaf, nest);
-    layout.append_entries(map, &[FragmentEntry::Named(missing[0].to_owned(), nested)])
+    layout.append_entries(map, &[FragmentEntry::new(missing[0], nested)])
 }
 
 /// Adds an operation to a JSON patch.

@@ -1,7 +1,6 @@
 //! Shows the findings of rendered objects in the files that the user edits.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::LintOutcome;
 use super::outcome::{LandscapeFindings, identify_finding};
@@ -9,7 +8,6 @@ use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, FindingCause};
 use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::Rendering;
 use crate::base::source::{Embedding, FileId, Place, Sources};
 
 struct Moved {
@@ -33,23 +31,12 @@ pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) 
     link_repetitions(&mut moved);
     let mut files: HashSet<FileId> = outcome.files.iter().copied().collect();
     let mut users = HashMap::new();
-    let mut affected: HashMap<Place, HashSet<String>> = HashMap::new();
-    for Moved { finding, .. } in &moved {
-        affected.entry(finding.place).or_default().insert(finding.subject.qualified());
-    }
     let inputs =
         Vec::from_iter(outcome.landscapes.iter().map(|landscape| list_inputs(landscape, sources)));
     for Moved { mut finding, from } in moved {
         let key = (finding.place.file, finding.subject.kind.clone());
         let objects = *users.entry(key).or_insert_with(|| count_objects(&finding, sources));
         if finding.place.file != from.file && objects > 1 {
-            // `--fix` changes a line that several releases share only if each of them needs that.
-            let uses_file =
-                |rendering: &&Arc<Rendering>| rendering.inputs.contains(&finding.place.file);
-            let releases = sources.renderings.iter().filter(uses_file).count();
-            if affected[&finding.place].len() < objects.min(releases) {
-                finding.fix = None;
-            }
             finding.message +=
                 &format!(" (in {} {})", finding.subject.kind(), finding.subject.qualified());
         }
@@ -58,6 +45,8 @@ pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) 
         if !landscapes.is_empty() && readers.count() > landscapes.len() {
             let names = landscapes.iter().map(|index| outcome.landscapes[*index].name.clone());
             finding.message += &format!(" (only in {})", join_truncated(names, 3, 4));
+            // The other landscapes have the same manifest, and need no fix.
+            finding.fix.take_if(|_| finding.place == from);
         }
         if files.insert(finding.place.file) {
             outcome.files.push(finding.place.file);
@@ -103,15 +92,21 @@ fn move_findings(
     let mut seen = HashSet::new();
     let mut moved = Vec::new();
     let mut reach = Reach::new();
+    let mut fixed: BTreeMap<Place, BTreeSet<FileId>> = BTreeMap::new();
     for mut finding in findings {
         let from = finding.place;
         let identity = identify_finding(&finding);
         map.relocate(&mut finding);
         let landscapes = (0..all.len()).filter(|index| all[*index].findings.contains(&identity));
         reach.entry((finding.rule, finding.place)).or_default().extend(landscapes);
+        fixed.entry(finding.place).or_default().extend(finding.fix.as_ref().map(|_| from.file));
         if seen.insert(identify_finding(&finding)) {
             moved.push(Moved { finding, from });
         }
+    }
+    fixed.retain(|origin, files| map.is_shared(*origin, files));
+    for Moved { finding, .. } in &mut moved {
+        finding.fix.take_if(|_| fixed.contains_key(&finding.place));
     }
     // What the renderer has lost comes first, because it may explain what is wrong with its output.
     let mistaken: HashSet<FileId> = sources

@@ -97,11 +97,8 @@ fn build_symbol(
     positions: PositionConverter<'_>,
 ) -> DocumentSymbol {
     // With an alias, the name can be outside the entry's range, which the protocol forbids.
-    let selection = if whole.start <= name_span.start && name_span.end <= whole.end {
-        name_span
-    } else {
-        first_line(whole, positions)
-    };
+    let selection =
+        if whole.contains(name_span) { name_span } else { first_line(whole, positions) };
     #[allow(deprecated, reason = "the type has this field still")]
     DocumentSymbol {
         name: escape_name(name).into_owned(),

@@ -163,7 +163,7 @@ impl<'a> VersionCopier<'a> {
                     }
                     continue;
                 }
-                (Some(_), LIFECYCLE) => block_list([Fragment::Map(vec![FragmentEntry::New(
+                (Some(_), LIFECYCLE) => block_list([Fragment::Map(vec![FragmentEntry::new(
                     CLASSIFICATION,
                     classification_name(),
                 )])]),

@@ -53,9 +53,9 @@ pub(super) fn move_to_child(
     } else if !mappings.is_empty() {
         let inherited = edited.find_node(&config)?;
         let header = ["apiVersion", "kind"].into_iter().filter_map(|key| {
-            Some(FragmentEntry::New(key, detach(origin, origin.tree.get(inherited, key)?.value)))
+            Some(FragmentEntry::new(key, detach(origin, origin.tree.get(inherited, key)?.value)))
         });
-        let images = FragmentEntry::New(IMAGES, block_list([build_image(entry.image, mappings)]));
+        let images = FragmentEntry::new(IMAGES, block_list([build_image(entry.image, mappings)]));
         let value = Fragment::Map(header.chain([images]).collect());
         editor.set(&spec, child.find_node(&spec)?, PROVIDER_CONFIG, value, ("", false))?;
     }
@@ -81,9 +81,10 @@ fn detach(layout: SourceLayout<'_>, node: NodeId) -> Fragment {
 }
 
 fn detach_entries(layout: SourceLayout<'_>, map: NodeId) -> Vec<FragmentEntry> {
-    let entries = layout.tree.entries(map).map(|entry| {
-        FragmentEntry::Named(layout.tree.key(entry.key).to_owned(), detach(layout, entry.value))
-    });
+    let entries = layout
+        .tree
+        .entries(map)
+        .map(|entry| FragmentEntry::new(layout.tree.key(entry.key), detach(layout, entry.value)));
     entries.collect()
 }
 
@@ -93,19 +94,19 @@ fn complete_version(layout: SourceLayout<'_>, node: NodeId, is_legacy: bool) -> 
     let lacks = |key| layout.tree.get(node, key).is_none();
     let mut entries = detach_entries(layout, node);
     if lacks("cri") {
-        entries.push(FragmentEntry::New("cri", Fragment::Flow(json!([{"name": "containerd"}]))));
+        entries.push(FragmentEntry::new("cri", Fragment::Flow(json!([{"name": "containerd"}]))));
     }
     if is_legacy && lacks("architectures") {
         let architectures = Fragment::Flow(json!([DEFAULT_ARCHITECTURE]));
-        entries.push(FragmentEntry::New("architectures", architectures));
+        entries.push(FragmentEntry::new("architectures", architectures));
     }
     Fragment::Map(entries).flow_if(layout.is_flow(node))
 }
 
 fn build_image(name: &str, versions: Vec<Fragment>) -> Fragment {
     Fragment::Map(vec![
-        FragmentEntry::New("name", Fragment::Flow(json!(name))),
-        FragmentEntry::New("versions", block_list(versions)),
+        FragmentEntry::new("name", Fragment::Flow(json!(name))),
+        FragmentEntry::new("versions", block_list(versions)),
     ])
 }
 

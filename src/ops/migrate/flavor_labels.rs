@@ -214,7 +214,7 @@ fn extend_provider_flavor(
     let map = tree.get(flavor, "capabilities").map(|entry| entry.value);
     let position = tree.entries(flavor).position(|entry| tree.key(entry.key) == "capabilities");
     let mut entries = keep_entries(tree, flavor, |key| key != "capabilities");
-    let capabilities = FragmentEntry::New("capabilities", extend_map(layout, map, labels));
+    let capabilities = FragmentEntry::new("capabilities", extend_map(layout, map, labels));
     entries.insert(position.unwrap_or_default(), capabilities);
     Fragment::Map(entries).flow_if(layout.is_flow(flavor))
 }

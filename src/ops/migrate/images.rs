@@ -98,7 +98,7 @@ pub(super) fn migrate_image<'t, 'w>(
         });
         // Keep flow style unless the entry gains further flavors.
         let is_flow = layout.is_flow(list) || (layout.is_flow(items[target]) && flavors.len() == 1);
-        entries.push(FragmentEntry::New("capabilityFlavors", Fragment::List(flavors)));
+        entries.push(FragmentEntry::new("capabilityFlavors", Fragment::List(flavors)));
         let value = Fragment::Map(entries).flow_if(is_flow);
         migrated.entries[target] =
             LegacyEntryAction::Replace(ItemMerge { target: items[target], merged, dropped, value });
@@ -146,7 +146,7 @@ pub(super) fn declare_architecture(architecture: &str) -> DeclaredCapabilities {
 pub(super) fn capability_entries(declared: &DeclaredCapabilities) -> Vec<FragmentEntry> {
     declared
         .iter()
-        .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
+        .map(|(name, values)| FragmentEntry::new(name, Fragment::Flow(json!(values))))
         .collect()
 }
 
@@ -259,7 +259,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 }
                 Some(_) if !matching.is_empty() => {
                     let items = matching.into_iter().map(without_architecture).collect();
-                    entries.push(FragmentEntry::New("regions", Fragment::List(items)));
+                    entries.push(FragmentEntry::new("regions", Fragment::List(items)));
                 }
                 _ => {}
             }
@@ -282,7 +282,7 @@ impl FlavorBuilder<'_, '_, '_> {
         mut moved: Vec<FragmentEntry>,
     ) {
         let capabilities = Fragment::Map(capability_entries(&declared));
-        moved.insert(0, FragmentEntry::New("capabilities", capabilities));
+        moved.insert(0, FragmentEntry::new("capabilities", capabilities));
         self.declared.push(declared);
         self.flavors.push(FragmentItem { comment_source: lead, value: Fragment::Map(moved) });
     }

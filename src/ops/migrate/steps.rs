@@ -269,8 +269,8 @@ impl<'a> ProfileMigrator<'a> {
         let definition = |(name, values): &(String, Vec<String>)| FragmentItem {
             comment_source: None,
             value: Fragment::Map(vec![
-                FragmentEntry::New("name", Fragment::Flow(json!(name))),
-                FragmentEntry::New("values", Fragment::Flow(json!(values))),
+                FragmentEntry::new("name", Fragment::Flow(json!(name))),
+                FragmentEntry::new("values", Fragment::Flow(json!(values))),
             ]),
         };
         let value =

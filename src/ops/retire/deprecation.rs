@@ -119,7 +119,7 @@ fn retirement_stages(version: &ExpirableVersion<'_>, date: Option<Time>, now: Ti
 
 /// Builds a `lifecycle` from classifications and their start times.
 pub(crate) fn build_stages(stages: Vec<(&str, Option<Time>)>) -> Fragment {
-    let new_entry = |name, text: &str| FragmentEntry::New(name, Fragment::Flow(json!(text)));
+    let new_entry = |name, text: &str| FragmentEntry::new(name, Fragment::Flow(json!(text)));
     block_list(stages.into_iter().map(|(classification, start)| {
         let mut entries = vec![new_entry("classification", classification)];
         entries.extend(start.map(|start| new_entry("startTime", &start.to_string())));

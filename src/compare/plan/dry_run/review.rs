@@ -172,7 +172,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         let object = self.edit.object;
         let object_span = object.cursor().span();
         let is_changed = |place: Place| {
-            let is_inside = place.file == object.file && object_span.to(place.span) == object_span;
+            let is_inside = place.file == object.file && object_span.contains(place.span);
             !is_inside && self.context.paired.new.files.iter().any(|file| file.file == place.file)
         };
         self.context.by_neighbors.iter().any(|error| is_same_error(error, finding))

@@ -26,11 +26,10 @@ impl Scalars {
         lost
     }
 
-    pub(crate) fn add(&mut self, key: &str, value: &Value) {
-        match value {
-            Value::Array(items) => items.iter().for_each(|item| self.add(key, item)),
-            Value::Object(entries) => entries.iter().for_each(|(key, item)| self.add(key, item)),
-            _ => self.add_text(key, format_scalar(value)),
+    /// An empty collection does not count.
+    pub(crate) fn add(&mut self, key: &str, leaf: &Value) {
+        if !leaf.is_array() && !leaf.is_object() {
+            self.add_text(key, format_scalar(leaf));
         }
     }
 

@@ -58,9 +58,16 @@ impl ObjectFilter {
     /// Whether a manifest is a generated ConfigMap or Secret of a deployer, whose name changes with its data.
     pub(crate) fn is_generated_input(&self, text: &str) -> bool {
         let [object] = &parse_objects(text)[..] else { return false };
-        let kind = string_at(object, "/kind").to_owned();
-        let stem = string_at(object, "/metadata/name").rsplit_once('-');
-        stem.is_some_and(|(stem, _)| self.value_objects.contains(&(kind, stem.to_owned())))
+        self.find_value_object(object).is_some_and(|name| object["metadata"]["name"] != name)
+    }
+
+    /// Returns the name under which a deployer reads an object. Generators append a hash to it.
+    fn find_value_object(&self, object: &Value) -> Option<String> {
+        let kind = string_at(object, "/kind");
+        let name = string_at(object, "/metadata/name");
+        let stem = name.rsplit_once('-').map_or("", |(stem, _)| stem);
+        let mut names = [name, stem].into_iter().map(str::to_owned);
+        names.find(|name| self.value_objects.contains(&(kind.to_owned(), name.clone())))
     }
 
     /// Returns a value that is equal for manifests with the same objects.
@@ -72,23 +79,14 @@ impl ObjectFilter {
     }
 
     fn reduce(&self, object: &mut Value) {
-        let kind = string_at(object, "/kind").to_owned();
-        let name = string_at(object, "/metadata/name").to_owned();
         self.volatile.erase(object);
-        if matches!(kind.as_str(), "ConfigMap" | "Secret") {
-            // Generators append a hash of the data to the name.
-            let stem = name.rsplit_once('-').map_or("", |(stem, _)| stem);
-            if let Some(name) = [name.as_str(), stem]
-                .into_iter()
-                .find(|name| self.value_objects.contains(&(kind.clone(), (*name).to_owned())))
-            {
-                object["metadata"]["name"] = name.into();
-                for pointer in VALUE_OBJECT_INPUTS {
-                    remove_field(object, pointer);
-                }
+        if let Some(name) = self.find_value_object(object) {
+            object["metadata"]["name"] = name.into();
+            for pointer in VALUE_OBJECT_INPUTS {
+                remove_field(object, pointer);
             }
         } else if let Some(kind) = DeployerKind::from_object(object)
-            && self.deployers.contains(&(kind, name))
+            && self.deployers.contains(&(kind, string_at(object, "/metadata/name").to_owned()))
         {
             kind.deployer().remove_render_inputs(object);
         }

@@ -100,7 +100,7 @@ pub(crate) fn find_suggestion(finding: &Finding) -> Option<&str> {
     };
     let span = finding.place.span;
     let is_replacement = !edit.span.is_empty() && !edit.text.is_empty();
-    (is_replacement && span.to(edit.span) == span).then(|| edit.text.trim_matches(['"', '\'']))
+    (is_replacement && span.contains(edit.span)).then(|| edit.text.trim_matches(['"', '\'']))
 }
 
 /// Returns the name at a place, without its quotes.

@@ -50,7 +50,7 @@ impl<'a> ImageEntry<'a> {
         let label = finding.related.first()?.place;
         let profile = profiles.iter().find(|profile| {
             let span = profile.document.tree.span(profile.object.node);
-            profile.file == label.file && span.to(label.span) == span
+            profile.file == label.file && span.contains(label.span)
         })?;
         let path = relative_path(&FieldPath::at(&profile.document.tree, label.span.start), profile);
         let machine = find_machine_type(find_pool(finding, shoot)?, profiles);

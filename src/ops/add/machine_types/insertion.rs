@@ -62,9 +62,9 @@ pub(super) fn insert_machine_types<'a>(
         let mut entries = Vec::new();
         for name in ["apiVersion", "kind"] {
             entries
-                .push(FragmentEntry::New(name, build_plain(&json!(*parent.field(name).string()))));
+                .push(FragmentEntry::new(name, build_plain(&json!(*parent.field(name).string()))));
         }
-        entries.push(FragmentEntry::New(
+        entries.push(FragmentEntry::new(
             "machineTypes",
             block_list(flags.iter().map(|flag| build_plain(&flag.value))),
         ));
