@@ -61,10 +61,15 @@ impl SourceMap<'_> {
             render_marked_strings(rendering, self.sources, renders).places.get(&origin).copied()
         };
         let own = Vec::from_iter(fixed.iter().flat_map(|file| self.sources.list_renderings(*file)));
-        let all = self.sources.renderings.iter().map(Arc::as_ref).enumerate();
-        // The other releases are not rendered for a text that has no marker.
-        own.first().copied().and_then(count_users).is_some()
-            && all.filter_map(count_users).sum::<usize>() > own.len()
+        let Some(&(position, first)) = own.first() else { return false };
+        if count_users((position, first)).is_some() {
+            let all = self.sources.renderings.iter().map(Arc::as_ref).enumerate();
+            return all.filter_map(count_users).sum::<usize>() > own.len();
+        }
+        // Kustomize can copy a value from a ConfigMap, which takes no marker.
+        let text = self.sources.slice(origin).trim_matches(QUOTES);
+        let mut objects = first.output.iter().map(|file| self.files.index(*file));
+        !first.is_helm && objects.any(|object| object.has_shared_values && object.mentions(text))
     }
 
     /// A renderer prints `535.10` as `535.1`, so quotes have to go around the written text.

@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
+use std::panic::AssertUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -122,7 +123,7 @@ impl ManifestLoader<'_> {
             inputs,
             data,
             output: Vec::new(),
-            renderer: repeatable.into_renderer(),
+            renderer: Box::new(AssertUnwindSafe(repeatable)),
         }
     }
 

@@ -29,10 +29,6 @@ pub(super) struct RepeatableJob {
 }
 
 impl RepeatableJob {
-    pub(super) fn into_renderer(self) -> Box<dyn Rerender> {
-        Box::new(AssertUnwindSafe(self))
-    }
-
     /// Returns the job as the deployer makes it from `tree`.
     fn follow_deployer(
         &self,
