@@ -48,3 +48,19 @@ pub(crate) fn number_repeats<K: Copy + Eq + Hash, T>(
     }
     numbered
 }
+
+/// Returns the `texts` that remain if each of `others` removes an equal one.
+pub(crate) fn subtract<'t>(texts: &[&'t str], others: &[&str]) -> Vec<&'t str> {
+    let mut counts: HashMap<&str, usize> = HashMap::new();
+    for other in others {
+        *counts.entry(other).or_default() += 1;
+    }
+    let mut remaining = Vec::new();
+    for text in texts {
+        match counts.get_mut(text) {
+            Some(count @ 1..) => *count -= 1,
+            _ => remaining.push(*text),
+        }
+    }
+    remaining
+}

@@ -5,7 +5,7 @@ use serde_json::{Map as JsonMap, Value};
 use super::maps::Map;
 use crate::base::finding::Edit;
 use crate::base::source::{Sources, Span};
-use crate::base::yaml::NodeValue;
+use crate::base::yaml::{NodeValue, merge_json};
 
 pub(super) fn format_entry(key: &str, value: &Value) -> String {
     format!("{}: {value}", Value::from(key))
@@ -58,17 +58,6 @@ pub(super) fn merge_at(
         return Some(insert_entry(target, &format_entry(key, &value), sources));
     };
     let mut merged = target.tree.to_json(target.pairs()[index].1);
-    merge(&mut merged, value);
+    merge_json(&mut merged, &value);
     Some(Edit::new(span_entry(target, index, sources), format_entry(key, &merged)))
-}
-
-fn merge(target: &mut Value, value: Value) {
-    match (target, value) {
-        (Value::Object(entries), Value::Object(added)) => {
-            for (key, item) in added {
-                merge(entries.entry(key).or_insert(Value::Null), item);
-            }
-        }
-        (target, value) => *target = value,
-    }
 }

@@ -1,6 +1,6 @@
 //! What an edit of the input does to the rendered objects.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
@@ -124,20 +124,4 @@ pub(crate) fn parse_objects(text: &str) -> Vec<Value> {
         }
     }
     objects
-}
-
-/// Returns the `texts` that remain if each of `others` removes an equal one.
-pub(crate) fn subtract<'t>(texts: &[&'t str], others: &[&str]) -> Vec<&'t str> {
-    let mut counts: HashMap<&str, usize> = HashMap::new();
-    for other in others {
-        *counts.entry(other).or_default() += 1;
-    }
-    let mut remaining = Vec::new();
-    for text in texts {
-        match counts.get_mut(text) {
-            Some(count @ 1..) => *count -= 1,
-            _ => remaining.push(*text),
-        }
-    }
-    remaining
 }

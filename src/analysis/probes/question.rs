@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::outcome::{ChangedFields, Field, Outcome, parse_objects, subtract};
+use super::outcome::{ChangedFields, Field, Outcome, parse_objects};
 use super::volatility::VolatileFields;
 use crate::analysis::embedded::extract_texts;
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Edit;
+use crate::base::pairing::subtract;
 use crate::base::sort::StableSort as _;
 use crate::base::source::rendering::{RenderFailure, Rendering, Volatility};
 use crate::base::source::{FileId, Sources};

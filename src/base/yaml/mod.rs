@@ -49,7 +49,7 @@ pub(crate) use template::mask_expressions;
 pub(crate) use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
 pub(crate) use text::TextError;
 pub(crate) use text::detect_utf16;
-pub(crate) use to_json::JsonSizes;
+pub(crate) use to_json::{JsonSizes, merge_json};
 pub use tree::NodeId;
 pub use tree::NodeKind;
 pub use tree::NodeValue;

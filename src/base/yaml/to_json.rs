@@ -1,4 +1,4 @@
-//! Converts a tree to the JSON that kubectl sends, or computes that JSON's size.
+//! Converts a tree to the JSON that kubectl sends, and measures or merges such JSON.
 
 use std::collections::BTreeMap;
 
@@ -252,6 +252,18 @@ fn string_size(text: &str) -> u64 {
         };
     }
     size
+}
+
+/// Merges maps recursively. Anything else in `other` replaces what `values` has.
+pub(crate) fn merge_json(values: &mut Json, other: &Json) {
+    match (values, other) {
+        (Json::Object(entries), Json::Object(others)) => {
+            for (key, other) in others {
+                merge_json(entries.entry(key).or_insert(Json::Null), other);
+            }
+        }
+        (values, _) => values.clone_from(other),
+    }
 }
 
 #[cfg(test)]

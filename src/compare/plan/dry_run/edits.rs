@@ -13,6 +13,7 @@ use crate::base::deployment::{ApplyMode, OwnedObjectKey};
 use crate::base::finding::Subject;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
+use crate::base::pairing::subtract;
 use crate::base::source::Place;
 use crate::base::source::units::UnitId;
 use crate::compare::plan::pairing::PairedRevisions;
@@ -82,12 +83,12 @@ impl<'a> ObjectEdit<'a> {
 
     /// Lists the strings below a field that occur more often than before.
     pub(super) fn list_added_values(&self, path: &str) -> Vec<&'a str> {
-        subtract(self.list_new_values(path), self.list_old_values(path))
+        subtract(&self.list_new_values(path), &self.list_old_values(path))
     }
 
     /// Lists the strings below a field that occur less often than before.
     pub(super) fn list_freed_values(&self, path: &str) -> Vec<&'a str> {
-        subtract(self.list_old_values(path), self.list_new_values(path))
+        subtract(&self.list_old_values(path), &self.list_new_values(path))
     }
 
     fn list_old_values(&self, path: &str) -> Vec<&'a str> {
@@ -196,20 +197,4 @@ pub(super) fn list_strings(field: Cursor<'_>) -> Vec<&str> {
         pending.extend(field.list(|item| item).value);
     }
     strings
-}
-
-/// Removes one occurrence for each of `others`.
-fn subtract<'t>(mut values: Vec<&'t str>, others: Vec<&'t str>) -> Vec<&'t str> {
-    let mut counts: HashMap<&str, usize> = HashMap::new();
-    for value in others {
-        *counts.entry(value).or_default() += 1;
-    }
-    values.retain(|value| match counts.get_mut(value) {
-        Some(count) if *count > 0 => {
-            *count -= 1;
-            false
-        }
-        _ => true,
-    });
-    values
 }

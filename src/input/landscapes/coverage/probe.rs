@@ -3,8 +3,9 @@
 use std::collections::HashSet;
 use std::path::Path;
 
-use crate::analysis::probes::outcome::{ChangedFields, Outcome, subtract};
+use crate::analysis::probes::outcome::{ChangedFields, Outcome};
 use crate::base::config::file::LandscapeConfig;
+use crate::base::pairing::subtract;
 use crate::base::source::{FileId, Source};
 use crate::input::landscapes::files::hunks::CodeLines;
 use crate::input::landscapes::loading::loader::ManifestLoader;

@@ -40,15 +40,3 @@ pub(crate) fn insert_entries(object: &mut Value, key: &str, entries: Map<String,
     merged.extend(entries);
     object[key] = merged.into();
 }
-
-/// Merges maps recursively. Anything else in `other` replaces what `values` has.
-pub(crate) fn merge(values: &mut Value, other: &Value) {
-    match (values, other) {
-        (Value::Object(entries), Value::Object(others)) => {
-            for (key, other) in others {
-                merge(entries.entry(key).or_insert(Value::Null), other);
-            }
-        }
-        (values, _) => values.clone_from(other),
-    }
-}

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use serde_json::{Value, json};
 
+use crate::base::yaml::merge_json;
 use crate::base::yaml::{self, YamlDocument};
 use crate::input::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
 use crate::input::landscapes::deployers::argo::patterns::PathPattern;
@@ -14,7 +15,6 @@ use crate::input::landscapes::deployers::argo::template::{
 };
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
 use crate::input::landscapes::deployers::decoding::decode_part;
-use crate::input::landscapes::deployers::fields::merge;
 use crate::input::landscapes::deployers::interface::SourceContext;
 use crate::input::landscapes::deployers::unit::SourceRevision;
 use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
@@ -269,7 +269,7 @@ impl<'r> GeneratorRunner<'r> {
                     ));
                 }
                 for (key, value) in &outer.parameters {
-                    merge(inner.parameters.entry(key).or_insert(Value::Null), value);
+                    merge_json(inner.parameters.entry(key).or_insert(Value::Null), value);
                 }
                 inner.files.extend_from_slice(&outer.files);
                 sets.push(inner);

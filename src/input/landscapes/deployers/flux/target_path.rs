@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::deployers::fields::merge;
+use crate::base::yaml::merge_json;
 
 const MAX_DEPTH: usize = 30;
 const MAX_INDEX: usize = 65_536;
@@ -61,7 +61,7 @@ impl Assignment {
     pub(crate) fn apply_all(assignments: &[Self], values: &mut Value, inline: &mut Value) {
         let shared: Vec<&Self> =
             assignments.iter().filter(|assignment| assignment.is_shared(values, inline)).collect();
-        merge(values, inline);
+        merge_json(values, inline);
         assignments.iter().for_each(|assignment| assignment.set(values));
         shared.iter().for_each(|assignment| assignment.set(inline));
     }
@@ -198,7 +198,7 @@ fn unescape(text: &str) -> String {
 mod tests {
     use serde_json::{Value, json};
 
-    use super::{Assignment, merge};
+    use super::{Assignment, merge_json};
 
     fn assign(path: &str, text: &str, is_literal: bool, mut inline: Value) -> Option<Value> {
         let mut values = json!({});
@@ -207,7 +207,7 @@ mod tests {
             &mut values,
             &mut inline,
         );
-        merge(&mut values, &inline);
+        merge_json(&mut values, &inline);
         Some(values)
     }
 

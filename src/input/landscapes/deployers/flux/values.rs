@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 use crate::base::model::version::Version;
 use crate::base::source::rendering::TextSelector;
 use crate::base::yaml;
+use crate::base::yaml::merge_json;
 use crate::input::landscapes::deployers::definition::Definition;
 use crate::input::landscapes::deployers::field_gaps::list_field_gaps;
-use crate::input::landscapes::deployers::fields::merge;
 use crate::input::landscapes::deployers::flux::target_path::Assignment;
 use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
@@ -217,7 +217,7 @@ pub(super) fn add_values(
                 unit.gaps.extend(describe_opaque_values(item, &subject, files, definition));
             }
             (Some(text), "") => match parse_values(&text) {
-                Some(parsed) => merge(&mut values, &parsed),
+                Some(parsed) => merge_json(&mut values, &parsed),
                 // Helm explains what is wrong.
                 None => job.add_values(text),
             },
@@ -250,7 +250,7 @@ pub(super) fn add_values(
             }
         }
     }
-    merge(&mut values, &inline);
+    merge_json(&mut values, &inline);
     let text = values.to_string();
     is_complete &= !text.contains("${");
     if values != json!({}) {
