@@ -53,23 +53,29 @@ impl SourceMap<'_> {
             || finding.fix.is_some() && self.explain_lost_entry(finding).is_some()
     }
 
-    /// Whether the string at `origin` reaches other objects than the `fixed` ones. `--fix` leaves it then.
+    /// Whether the value at `origin` reaches other objects than the `fixed` ones. `--fix` leaves it then.
     pub(crate) fn is_shared(&self, origin: Place, fixed: &BTreeSet<FileId>) -> bool {
         let count_users = |(position, rendering): (usize, &Rendering)| {
             let renders = &self.sources.probes.as_deref()?.marked[position];
-            rendering.data.iter().find(|data| data.file == origin.file)?;
             render_marked_strings(rendering, self.sources, renders).places.get(&origin).copied()
         };
         let own = Vec::from_iter(fixed.iter().flat_map(|file| self.sources.list_renderings(*file)));
-        let Some(&(position, first)) = own.first() else { return false };
-        if count_users((position, first)).is_some() {
-            let all = self.sources.renderings.iter().map(Arc::as_ref).enumerate();
-            return all.filter_map(count_users).sum::<usize>() > own.len();
+        let Some(&first) = own.first() else { return false };
+        let all = self.sources.renderings.iter().map(Arc::as_ref).enumerate();
+        let mut readers =
+            all.filter(|(_, rendering)| rendering.data.iter().any(|data| data.file == origin.file));
+        if count_users(first).is_some() {
+            return readers.filter_map(count_users).sum::<usize>() > own.len();
         }
-        // Kustomize can copy a value from a ConfigMap, which takes no marker.
+        // Without a marker, an equal text counts: in the objects of another release, or in a ConfigMap
+        // from which Kustomize can copy it.
         let text = self.sources.slice(origin).trim_matches(QUOTES);
-        let mut objects = first.output.iter().map(|file| self.files.index(*file));
-        !first.is_helm && objects.any(|object| object.has_shared_values && object.mentions(text))
+        readers.any(|(position, rendering)| {
+            let is_own = own.iter().any(|(other, _)| *other == position);
+            let mut objects = rendering.output.iter().map(|file| self.files.index(*file));
+            !(is_own && rendering.is_helm)
+                && objects.any(|object| object.has_shared_values == is_own && object.mentions(text))
+        })
     }
 
     /// A renderer prints `535.10` as `535.1`, so quotes have to go around the written text.
