@@ -1,14 +1,12 @@
 //! Expresses the fix of a rendered value as an edit of what the user wrote.
 
-use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::SourceMap;
 use super::rendered_value::QUOTES;
 use super::trials::{Effort, FindingOrigin};
 use crate::analysis::probes::markers::render_marked_strings;
 use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileId, Place, Source, Span};
 use crate::base::yaml;
 
@@ -53,29 +51,47 @@ impl SourceMap<'_> {
             || finding.fix.is_some() && self.explain_lost_entry(finding).is_some()
     }
 
-    /// Whether the value at `origin` reaches other objects than the `fixed` ones. `--fix` leaves it then.
-    pub(crate) fn is_shared(&self, origin: Place, fixed: &BTreeSet<FileId>) -> bool {
-        let count_users = |(position, rendering): (usize, &Rendering)| {
-            let renders = &self.sources.probes.as_deref()?.marked[position];
-            render_marked_strings(rendering, self.sources, renders).places.get(&origin).copied()
-        };
-        let own = Vec::from_iter(fixed.iter().flat_map(|file| self.sources.list_renderings(*file)));
-        let Some(&first) = own.first() else { return false };
-        let all = self.sources.renderings.iter().map(Arc::as_ref).enumerate();
-        let mut readers =
-            all.filter(|(_, rendering)| rendering.data.iter().any(|data| data.file == origin.file));
-        if count_users(first).is_some() {
-            return readers.filter_map(count_users).sum::<usize>() > own.len();
+    /// Lists the origins that another object may use as they are, so that `--fix` leaves them.
+    /// `fixed` has the rendered manifests that get a fix from each origin.
+    pub(crate) fn list_shared(&self, fixed: &BTreeMap<Place, BTreeSet<FileId>>) -> BTreeSet<Place> {
+        let sources = self.sources;
+        let Some(probes) = sources.probes.as_deref() else { return BTreeSet::new() };
+        let mut fixed_texts = BTreeSet::new();
+        for (&origin, files) in fixed {
+            for (position, _) in files.iter().flat_map(|file| sources.list_renderings(*file)) {
+                fixed_texts.insert((position, sources.slice(origin).trim_matches(QUOTES)));
+            }
         }
-        // Without a marker, an equal text counts: in the objects of another release, or in a ConfigMap
-        // from which Kustomize can copy it.
-        let text = self.sources.slice(origin).trim_matches(QUOTES);
-        readers.any(|(position, rendering)| {
-            let is_own = own.iter().any(|(other, _)| *other == position);
-            let mut objects = rendering.output.iter().map(|file| self.files.index(*file));
-            !(is_own && rendering.is_helm)
-                && objects.any(|object| object.has_shared_values == is_own && object.mentions(text))
-        })
+        let is_shared = |origin: &Place| {
+            let mut readers = (0..sources.renderings.len()).filter(|position| {
+                sources.renderings[*position].data.iter().any(|data| data.file == origin.file)
+            });
+            // The search for the origin has rendered its own release with markers.
+            let mut known = probes.marked.iter().filter_map(|renders| renders.strings.get());
+            if known.any(|output| output.places.contains_key(origin)) {
+                let users = readers.filter_map(|reader| {
+                    let rendering = &sources.renderings[reader];
+                    let output = render_marked_strings(rendering, sources, &probes.marked[reader]);
+                    output.places.get(origin)
+                });
+                return users.sum::<usize>() > fixed[origin].len();
+            }
+            let text = sources.slice(*origin).trim_matches(QUOTES);
+            readers.any(|reader| self.may_need(reader, text, fixed_texts.contains(&(reader, text))))
+        };
+        fixed.keys().copied().filter(is_shared).collect()
+    }
+
+    /// Guesses whether a rendering needs a `text` that takes no marker.
+    fn may_need(&self, position: usize, text: &str, has_fix: bool) -> bool {
+        let rendering = &self.sources.renderings[position];
+        let objects = rendering.output.iter().map(|file| self.files.index(*file));
+        let mut users = objects.filter(|object| object.mentions(text));
+        if has_fix {
+            // Kustomize can copy the text from a ConfigMap, which would change too.
+            return !rendering.is_helm && users.any(|object| object.has_shared_values);
+        }
+        users.any(|object| !object.has_shared_values)
     }
 
     /// A renderer prints `535.10` as `535.1`, so quotes have to go around the written text.

@@ -99,14 +99,16 @@ fn move_findings(
         map.relocate(&mut finding);
         let landscapes = (0..all.len()).filter(|index| all[*index].findings.contains(&identity));
         reach.entry((finding.rule, finding.place)).or_default().extend(landscapes);
-        fixed.entry(finding.place).or_default().extend(finding.fix.as_ref().map(|_| from.file));
+        if finding.fix.is_some() && finding.place != from {
+            fixed.entry(finding.place).or_default().insert(from.file);
+        }
         if seen.insert(identify_finding(&finding)) {
             moved.push(Moved { finding, from });
         }
     }
-    fixed.retain(|origin, files| map.is_shared(*origin, files));
+    let shared = map.list_shared(&fixed);
     for Moved { finding, .. } in &mut moved {
-        finding.fix.take_if(|_| fixed.contains_key(&finding.place));
+        finding.fix.take_if(|_| shared.contains(&finding.place));
     }
     // What the renderer has lost comes first, because it may explain what is wrong with its output.
     let mistaken: HashSet<FileId> = sources
