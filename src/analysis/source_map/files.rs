@@ -1,8 +1,6 @@
 //! Parses, compares and indexes each file at most once, and only if a location needs it.
 
-use std::cell::RefCell;
 use std::collections::{BTreeSet, HashMap};
-use std::hash::Hash;
 use std::rc::Rc;
 
 use super::changed_lines::ChangedLines;
@@ -11,28 +9,12 @@ use super::lost_entries::RenderingEntries;
 use super::overlays::OverlayGraph;
 use super::rendered_value::{RenderedValue, Word};
 use super::value_edits::{EditedValue, find_edited_values};
+use crate::base::memo::Memo;
 use crate::base::source::{FileChange, FileId, Place, Sources};
 use crate::base::yaml::{self, Tree, YamlDocument};
 
 /// With more inputs than this, the manifests of other objects are not searched.
 const MAX_INPUTS: usize = 32;
-
-pub(super) struct Cache<K, V>(RefCell<HashMap<K, Rc<V>>>);
-
-impl<K: Hash + Eq, V> Cache<K, V> {
-    fn new() -> Self {
-        Self(RefCell::default())
-    }
-
-    pub(super) fn get(&self, key: K, compute: impl FnOnce() -> V) -> Rc<V> {
-        let known = self.0.borrow().get(&key).cloned();
-        known.unwrap_or_else(|| {
-            let value = Rc::new(compute());
-            self.0.borrow_mut().insert(key, Rc::clone(&value));
-            value
-        })
-    }
-}
 
 /// A long list of inputs, by the objects that they can contribute to.
 #[derive(Default)]
@@ -44,44 +26,44 @@ struct InputGroups {
 
 pub(super) struct FileCache<'s> {
     pub sources: &'s Sources,
-    documents: Cache<FileId, Vec<YamlDocument<'s>>>,
+    documents: Memo<FileId, Rc<Vec<YamlDocument<'s>>>>,
     /// By the address of the text.
-    marked: Cache<usize, Vec<YamlDocument<'s>>>,
-    lines: Cache<FileId, ChangedLines<'s>>,
-    edits: Cache<FileId, Vec<EditedValue>>,
-    indexes: Cache<FileId, SourceIndex>,
+    marked: Memo<usize, Rc<Vec<YamlDocument<'s>>>>,
+    lines: Memo<FileId, Rc<ChangedLines<'s>>>,
+    edits: Memo<FileId, Rc<Vec<EditedValue>>>,
+    indexes: Memo<FileId, Rc<SourceIndex>>,
     /// The objects of a job share one list of inputs, so its address serves as the key.
-    groups: Cache<usize, InputGroups>,
-    overlays: Cache<usize, OverlayGraph>,
+    groups: Memo<usize, Rc<InputGroups>>,
+    overlays: Memo<usize, Rc<OverlayGraph>>,
     /// By job, name and namespace.
-    own_files: Cache<(usize, Word, Option<Word>), BTreeSet<FileId>>,
+    own_files: Memo<(usize, Word, Option<Word>), Rc<BTreeSet<FileId>>>,
     /// By the position of the rendering.
-    pub entries: Cache<usize, RenderingEntries>,
+    pub entries: Memo<usize, Rc<RenderingEntries>>,
 }
 
 impl<'s> FileCache<'s> {
     pub(super) fn new(sources: &'s Sources) -> Self {
         Self {
             sources,
-            documents: Cache::new(),
-            marked: Cache::new(),
-            lines: Cache::new(),
-            edits: Cache::new(),
-            indexes: Cache::new(),
-            groups: Cache::new(),
-            overlays: Cache::new(),
-            own_files: Cache::new(),
-            entries: Cache::new(),
+            documents: Memo::unbounded(),
+            marked: Memo::unbounded(),
+            lines: Memo::unbounded(),
+            edits: Memo::unbounded(),
+            indexes: Memo::unbounded(),
+            groups: Memo::unbounded(),
+            overlays: Memo::unbounded(),
+            own_files: Memo::unbounded(),
+            entries: Memo::unbounded(),
         }
     }
 
     pub(super) fn documents(&self, file: FileId) -> Rc<Vec<YamlDocument<'s>>> {
-        self.documents.get(file, || self.sources.get(file).read_documents())
+        self.documents.get_or_compute(file, || self.sources.get(file).read_documents().into())
     }
 
     /// Parses a text that is made from a source, such as one with markers.
     pub(super) fn parse_derived(&self, text: &'s str) -> Rc<Vec<YamlDocument<'s>>> {
-        self.marked.get(text.as_ptr().addr(), || yaml::read(text))
+        self.marked.get_or_compute(text.as_ptr().addr(), || yaml::read(text).into())
     }
 
     /// Passes the document that contains `place` to `read`.
@@ -113,7 +95,7 @@ impl<'s> FileCache<'s> {
     }
 
     pub(super) fn lines(&self, file: FileId) -> Rc<ChangedLines<'s>> {
-        self.lines.get(file, || ChangedLines::new(self.sources, file))
+        self.lines.get_or_compute(file, || ChangedLines::new(self.sources, file).into())
     }
 
     /// The edited values of a modified file, given as either revision.
@@ -123,13 +105,13 @@ impl<'s> FileCache<'s> {
             FileChange::After { old } => (old, file),
             FileChange::Added | FileChange::Removed => return None,
         };
-        let compare = || find_edited_values(&self.documents(old), &self.documents(new));
-        Some(self.edits.get(new, compare))
+        let compare = || find_edited_values(&self.documents(old), &self.documents(new)).into();
+        Some(self.edits.get_or_compute(new, compare))
     }
 
     pub(super) fn index(&self, file: FileId) -> Rc<SourceIndex> {
         let text = self.sources.get(file).text();
-        self.indexes.get(file, || SourceIndex::new(text, Some(&self.lines(file))))
+        self.indexes.get_or_compute(file, || SourceIndex::new(text, Some(&self.lines(file))).into())
     }
 
     /// Returns the inputs that can contribute to the object of `value`.
@@ -158,21 +140,23 @@ impl<'s> FileCache<'s> {
             _ => return Rc::default(),
         };
         let key = (inputs.as_ptr().addr(), value.object_name, shoot.namespace.map(Word::new));
-        self.own_files.get(key, || {
-            self.overlays(inputs)
-                .list_own_files(shoot, &|file, name| self.index(file).mentions(name))
+        self.own_files.get_or_compute(key, || {
+            let mentions = |file, name: &str| self.index(file).mentions(name);
+            self.overlays(inputs).list_own_files(shoot, &mentions).into()
         })
     }
 
     fn overlays(&self, inputs: &[FileId]) -> Rc<OverlayGraph> {
-        self.overlays.get(inputs.as_ptr().addr(), || OverlayGraph::new(self.sources, inputs))
+        let key = inputs.as_ptr().addr();
+        self.overlays.get_or_compute(key, || OverlayGraph::new(self.sources, inputs).into())
     }
 
     fn select_by_name(&self, inputs: &[FileId], value: &RenderedValue<'_>) -> Vec<FileId> {
         if inputs.len() <= MAX_INPUTS {
             return inputs.to_vec();
         }
-        let groups = self.groups.get(inputs.as_ptr().addr(), || self.group(inputs));
+        let groups =
+            self.groups.get_or_compute(inputs.as_ptr().addr(), || self.group(inputs).into());
         let find = |name: &Word| groups.by_object.get(name);
         let mut selected = groups.shared.clone();
         match find(&value.object_name) {

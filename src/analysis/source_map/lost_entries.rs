@@ -74,7 +74,8 @@ impl SourceMap<'_> {
         })?;
         let read = |position: usize| {
             let rendering = &self.sources.renderings[position];
-            let entries = self.files.entries.get(position, || self.read_entries(rendering));
+            let entries =
+                self.files.entries.get_or_compute(position, || self.read_entries(rendering).into());
             let is_lost = !entries.rendered.get(&profile)?.contains(name);
             let written = entries.written.get(name).filter(|_| is_lost);
             Some(written.and_then(|written| self.describe_loss(position, &profile, written)))

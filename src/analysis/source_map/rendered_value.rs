@@ -13,7 +13,7 @@ pub(super) const QUOTES: [char; 2] = ['"', '\''];
 const MAX_NAME_PARTS: usize = 8;
 
 /// The hash of a scalar's text, which keeps an index small and independent of the parsed text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Word(u64);
 
 impl Word {
