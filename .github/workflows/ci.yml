@@ -61,6 +61,18 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
+      - name: Identify the last release
+        id: last-release
+        run: |
+          commit=$(git rev-parse --verify "$(sed -n 's/^readonly last_release=//p' .ci/run)^{commit}")
+          echo "commit=$commit" >> "$GITHUB_OUTPUT"
+      # A release trusts no cache, and builds the binary again.
+      - name: Cache the binary of the last release
+        if: ${{ contains(matrix.steps, 'compatibility') && !inputs.release }}
+        uses: actions/cache@v6
+        with:
+          path: ~/.cache/cpcap/revisions
+          key: last-release-${{ runner.os }}-${{ runner.arch }}-${{ steps.last-release.outputs.commit }}
       - run: xargs .ci/run <<< "$STEPS"
         shell: bash
         env:
