@@ -8,7 +8,7 @@ inputs:
     description: "`check`, `lint`, or `auto`, which runs `check` on pull requests and merge queues, and `lint` otherwise"
     default: auto
   paths:
-    description: Files, directories and globs for `lint`, one per line
+    description: Files, directories and globs for `lint`, one per line. `check` always reads the whole repository
     default: .
   rendered-old:
     description: The output of your own renderer for the base, as `[LANDSCAPE=]PATH`, one per line. Selects `check --rendered`
@@ -173,15 +173,12 @@ runs:
           COMMAND=check is_rendered=true
         fi
         accepts_args() { "$cpcap" "$1" "${extra[@]}" --help > /dev/null 2>&1; }
-        is_fallback=false
         if [ "$COMMAND" = auto ]; then
           COMMAND=lint
           if [ -n "$GITHUB_BASE_REF" ] || [ "$GITHUB_EVENT_NAME" = merge_group ]; then
-            if [ "$LINT_PATHS" != . ] || { ! accepts_args check && accepts_args lint; }; then
-              echo "::warning::The effect of this change on Shoots was not checked, because paths, args or the cpcap version only support lint. Set 'command: lint' if that is intended." >&2
-              is_fallback=true
-            else
-              COMMAND=check
+            COMMAND=check
+            if ! accepts_args check && accepts_args lint; then
+              fail "A proposed change needs cpcap check, but args or the cpcap version only support lint. Change them, or set 'command: lint' to leave the effect on Shoots unchecked."
             fi
           fi
         fi
@@ -241,11 +238,6 @@ runs:
         fi
         code=0
         "$cpcap" "$COMMAND" "${args[@]}" || code=$?
-        if [ "$is_fallback" = true ]; then
-          verdict='❔ Passed'
-          if [ "$code" != 0 ]; then verdict='❌ Failed'; fi
-          echo "$verdict: only cpcap lint ran, so the effect of this change on Shoots was not checked. See the job log." > "$report"
-        fi
         if [ -f "$report" ]; then
           cat -- "$report" >> "$GITHUB_STEP_SUMMARY"
           echo "report-file=$report" >> "$GITHUB_OUTPUT"

@@ -451,7 +451,7 @@ fn the_action_builds_without_a_release_and_caches_by_source() {
 }
 
 #[test]
-fn the_action_checks_every_proposed_change_or_warns() {
+fn the_action_checks_every_proposed_change_or_fails() {
     let (dir, mut env) = pull_request();
     let action = yaml(&file("action.yml"));
     let main = step(&action, "Run cpcap");
@@ -470,16 +470,15 @@ fn the_action_checks_every_proposed_change_or_warns() {
         let output = run(&dir, &script, &env);
         let log = text(&output);
         let checked = log.starts_with("✗ Failed: ");
-        let warned = log.contains("::warning::The effect of this change");
-        (output.status.code().unwrap(), checked, warned)
+        let is_refused = log.contains("::error::A proposed change needs cpcap check");
+        (output.status.code().unwrap(), checked, is_refused)
     };
     let checked = (1, true, false);
-    let linted = (1, false, true);
     assert_eq!(outcome("EXTRA_ARGS=--expand"), checked);
     assert_eq!(outcome("GITHUB_EVENT_NAME=merge_group GITHUB_BASE_REF="), checked);
     assert_eq!(outcome("GITHUB_EVENT_NAME=pull_request_target"), checked);
-    assert_eq!(outcome("EXTRA_ARGS=--operation=create"), linted);
-    assert_eq!(outcome("LINT_PATHS=landscape"), linted);
+    assert_eq!(outcome("EXTRA_ARGS=--operation=create"), (2, false, true));
+    assert_eq!(outcome("LINT_PATHS=landscape"), checked);
     assert_eq!(outcome("COMMAND=lint"), (1, false, false));
     assert_eq!(outcome("EXTRA_ARGS=--misspelt"), (2, false, false));
     // A push to the default branch is compared with the commit before it.
