@@ -95,12 +95,15 @@ fn generators_yield_one_application_for_each_parameter_set() {
         let second = git(&format!("files: [{{path: 'teams/{parameter}/*.json'}}]"));
         format!("{{matrix: {{generators: [{{list: {{elements: [{{team: blue}}]}}}}, {second}]}}}}")
     };
-    let cases: [(bool, &str, &str, &[&str]); 12] = [
+    let cases: [(bool, &str, &str, &[&str]); 15] = [
         (true, list, "{{.a}}-{{ .values.b }}", &["p-q", "r-s"]),
         (false, list, "{{ a }}", &["p", "r"]),
         (true, &directories, "{{.path.basenameNormalized}}", &["blue", "red-team"]),
         (false, &excluding, "{{path[0]}}-{{path.basename}}", &["teams-blue"]),
         (true, &excluding, "a {{- index .path.segments 1}}", &["ablue"]),
+        (true, &git("directories: [{path: 'teams/[^R]*'}]"), "{{.path.basename}}", &["blue"]),
+        (true, &git("directories: [{path: 'teams/[!b]*'}]"), "{{.path.basename}}", &["blue"]),
+        (true, &git("files: [{path: teams/blue/}]"), "a{{.id.k}}", &["a2", "ax"]),
         (true, &files, "a{{.id.k}}", &["a1.5", "a2", "ax"]),
         (false, &files, "a{{id.k}}", &["a1.5", "a2", "ax"]),
         (true, &prefixed("{{.t.path.basename}}"), "{{.values.v}}", &["blue"]),
@@ -249,13 +252,17 @@ fn helm_values_have_the_precedence_of_argo_cd() {
         ("app.yaml", &application("web", "path: chart, helm: {}", "")),
         ("env/web.yaml", old),
         ("env/z.yaml", new),
+        ("env/live/web.yaml", old),
         ("env/version.txt", "1.32.9"),
     ]);
     for (helm, is_downgrade) in [
         ("valueFiles: [../env/web.yaml]".to_owned(), true),
         ("valueFiles: [/env/$ARGOCD_APP_NAME.yaml]".to_owned(), true),
         ("valueFiles: ['/env/*.yaml']".to_owned(), false),
-        ("valueFiles: [/env/web.yaml, '/env/*.yaml', /env/web.yaml]".to_owned(), true),
+        ("valueFiles: [/env/web.yaml, '/env/*.yaml', /env/web.yaml]".to_owned(), false),
+        ("valueFiles: ['/env/*.yaml', /env/web.yaml]".to_owned(), true),
+        ("valueFiles: ['/env/z*.yaml', '/env/*.yaml']".to_owned(), true),
+        ("valueFiles: ['/env/**/*.yaml']".to_owned(), true),
         ("valueFiles: [none.yaml], ignoreMissingValueFiles: true".to_owned(), false),
         (format!("valueFiles: [/env/web.yaml], values: '{new}'"), false),
         (format!("values: '{old}', valuesObject: {{a: b}}"), false),

@@ -32,7 +32,7 @@ impl DirectoryFiles {
             (source.path.as_deref().unwrap_or_default(), &source.spec["directory"]);
         let [include, exclude] = ["/include", "/exclude"].map(|key| {
             let pattern = Some(string_at(settings, key)).filter(|text| !text.is_empty());
-            pattern.map(PathPattern::with_alternatives)
+            pattern.map(PathPattern::filter)
         });
         let mut selected = Self::default();
         for file in tree.files_in(directory) {

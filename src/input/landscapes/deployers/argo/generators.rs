@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::base::yaml::merge_json;
 use crate::base::yaml::{self, YamlDocument};
 use crate::input::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
-use crate::input::landscapes::deployers::argo::patterns::PathPattern;
+use crate::input::landscapes::deployers::argo::patterns::{PathPattern, select_by_pathspec};
 use crate::input::landscapes::deployers::argo::repository::GitLocation;
 use crate::input::landscapes::deployers::argo::schema::GENERATOR;
 use crate::input::landscapes::deployers::argo::template::{
@@ -19,7 +19,7 @@ use crate::input::landscapes::deployers::interface::SourceContext;
 use crate::input::landscapes::deployers::unit::SourceRevision;
 use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
 use crate::input::landscapes::files::syntax::SyntaxError;
-use crate::input::repository::{is_hidden, is_within, split_path};
+use crate::input::repository::{is_hidden, split_path};
 
 /// Limits the parameter sets that the generators of one ApplicationSet produce along the way.
 const MAX_PARAMETER_SETS: usize = 20_000;
@@ -305,12 +305,9 @@ fn select_paths<'t>(mut paths: Vec<&'t str>, entries: &[Value], are_files: bool)
     for entry in entries {
         let text = string_at(entry, "/path");
         let matches: Vec<&str> = if are_files {
-            let text = text.trim_start_matches("./");
-            let pattern = PathPattern::across_directories(text);
-            let is_match = |path: &&str| pattern.matches(path) || is_within(path, text);
-            paths.iter().copied().filter(is_match).collect()
+            select_by_pathspec(text, &paths)
         } else {
-            let pattern = PathPattern::within_directories(text);
+            let pattern = PathPattern::directory(text);
             let is_match = |path: &&str| pattern.matches(path);
             paths.iter().copied().filter(is_match).collect()
         };

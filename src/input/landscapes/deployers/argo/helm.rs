@@ -1,9 +1,11 @@
 //! Translates a Helm source into the `helm template` command of Argo CD.
 
+use std::collections::HashSet;
+
 use serde_json::Value;
 
 use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::argo::patterns::PathPattern;
+use crate::input::landscapes::deployers::argo::patterns::expand_values_pattern;
 use crate::input::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
 use crate::input::landscapes::deployers::interface::SourceContext;
@@ -42,7 +44,7 @@ impl<'a> ApplicationSource<'a> {
         })
     }
 
-    /// Lists the `valueFiles` and the files of `fileParameters`, which may have wildcards.
+    /// Lists the `valueFiles`, which may have wildcards, and the files of `fileParameters`.
     pub(crate) fn list_helm_files(&self) -> Vec<String> {
         let helm = &self.spec["helm"];
         let texts = strings_in(&helm["valueFiles"]).into_iter().chain(
@@ -80,6 +82,7 @@ struct HelmJobBuilder<'b> {
 }
 
 /// A file that Helm reads.
+#[derive(Clone, PartialEq, Eq, Hash)]
 struct HelmFile {
     path: String,
     /// The contents, if the file is in another revision than the chart.
@@ -126,42 +129,55 @@ pub(super) fn build_job(
     Ok(job)
 }
 
-impl HelmJobBuilder<'_> {
+impl<'b> HelmJobBuilder<'b> {
+    /// Lists each file once: where it is first named, or else where a pattern first matches it.
     fn list_values_files(&mut self) -> Result<Vec<HelmFile>, Unknown> {
         let helm = &self.source.spec["helm"];
-        let named = self.source.list_helm_files();
-        let mut files = Vec::new();
+        let may_be_missing = helm["ignoreMissingValueFiles"] == true;
+        let mut entries = Vec::new();
+        let mut named = HashSet::new();
         for text in strings_in(&helm["valueFiles"]) {
-            let may_be_missing = helm["ignoreMissingValueFiles"] == true;
-            files.extend(self.find_files(text, &named, may_be_missing)?);
+            let reference = self.resolve_file(text)?;
+            let is_glob = is_pattern(&reference.path);
+            let files = self.find_files(reference, is_glob, may_be_missing)?;
+            if !is_glob {
+                named.extend(files.iter().cloned());
+            }
+            entries.push((is_glob, files));
         }
-        Ok(files)
+        let mut listed = HashSet::new();
+        let mut ordered = Vec::new();
+        for (is_glob, mut files) in entries {
+            files.retain(|file| !(is_glob && named.contains(file)) && listed.insert(file.clone()));
+            ordered.append(&mut files);
+        }
+        Ok(ordered)
     }
 
-    /// A pattern skips the files that are `named`.
+    fn resolve_file(&self, text: &str) -> Result<FileReference<'b>, Unknown> {
+        let reference = self.source.resolve_file(text);
+        reference.ok_or(Unknown::Invalid("reads values from outside the repository"))
+    }
+
     fn find_files(
         &mut self,
-        text: &str,
-        named: &[String],
+        FileReference { path, source }: FileReference<'_>,
+        is_glob: bool,
         may_be_missing: bool,
     ) -> Result<Vec<HelmFile>, Unknown> {
-        let FileReference { path, source } = self
-            .source
-            .resolve_file(text)
-            .ok_or(Unknown::Invalid("reads values from outside the repository"))?;
         let revision = source.map(|source| locate(source).open(self.context));
         let revision = revision.transpose()?;
         let tree = revision
             .as_ref()
             .map_or(self.tree, |revision| revision.select(self.context.tree, None));
-        let is_glob = is_pattern(&path) && !tree.contains(&path);
-        let mut paths = tree.files_in(if is_glob { "" } else { &path });
-        let pattern = PathPattern::recursive(&path);
-        paths.retain(|file| *file == path || is_glob && pattern.matches(file));
+        let paths = if is_glob {
+            expand_values_pattern(&path, &tree.files_in(""))
+        } else {
+            tree.files_in(&path).into_iter().filter(|file| *file == path).collect()
+        };
         if paths.is_empty() && !may_be_missing {
             self.missing.get_or_insert(path);
         }
-        paths.retain(|file| !is_glob || !named.iter().any(|name| name == file));
         let is_elsewhere = !std::ptr::eq(tree, self.tree);
         if is_elsewhere && std::ptr::eq(tree, self.context.tree) {
             self.copied.extend(paths.iter().copied().map(str::to_owned));
@@ -191,9 +207,8 @@ impl HelmJobBuilder<'_> {
             if name.contains([',', '=']) {
                 return Err(Unknown::Invalid("has an invalid name in `fileParameters`"));
             }
-            for HelmFile { path, text } in
-                self.find_files(string_at(parameter, "/path"), &[], false)?
-            {
+            let reference = self.resolve_file(string_at(parameter, "/path"))?;
+            for HelmFile { path, text } in self.find_files(reference, false, false)? {
                 job.set_file(name, text.unwrap_or_else(|| self.tree.read_lossy(&path)));
                 self.copied.push(path);
             }

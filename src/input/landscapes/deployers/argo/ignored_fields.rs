@@ -22,8 +22,7 @@ impl IgnoredFields {
     pub(crate) fn read(application: &Value, key: &OwnedObjectKey) -> Self {
         let mut fields = Self::default();
         for rule in list_at(application, "/spec/ignoreDifferences") {
-            let matches =
-                |field, text| PathPattern::with_alternatives(string_at(rule, field)).matches(text);
+            let matches = |field, text| PathPattern::filter(string_at(rule, field)).matches(text);
             let selects = |field, text| ["", text].contains(&string_at(rule, field));
             if matches("/group", GROUP)
                 && matches("/kind", key.kind)
