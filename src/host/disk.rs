@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 use tempfile::NamedTempFile;
 
+use super::lock::EditLock;
 use super::signals::with_signals_deferred;
 
 pub(crate) const PERMISSION_DENIED: &str = "permission denied for the current user";
@@ -36,11 +37,19 @@ pub(crate) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -
     format!("cannot write {name}: {cause}")
 }
 
-/// Replaces the contents of an input file.
+/// Fails if `path` is, or links to, a device, a pipe or a socket, whose reading might never end.
+pub(crate) fn reject_special_file(path: &Path) -> io::Result<()> {
+    if path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir()) {
+        return Err(io::Error::other("it is a device or a pipe; replace it with a regular file"));
+    }
+    Ok(())
+}
+
+/// Replaces the contents of an input file. Returns `false` if another run has made the same change.
 ///
 /// # Errors
 /// Fails if the file no longer contains `old`, or is not writable.
-pub(crate) fn replace_input(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
+pub(crate) fn replace_input(path: &Path, old: &[u8], new: &[u8], _: &EditLock) -> io::Result<bool> {
     // Modify the target of a symlink rather than the link.
     let path = path.canonicalize().map_err(explain_deleted)?;
     let metadata = fs::metadata(&path).map_err(explain_deleted)?;
@@ -56,13 +65,13 @@ pub(crate) fn replace_input(path: &Path, old: &[u8], new: &[u8]) -> io::Result<(
     let max_length = old.len().max(new.len()) as u64;
     file.take(max_length + 1).read_to_end(&mut current)?;
     if current == new {
-        // Another run has made the same change.
-        return Ok(());
+        return Ok(false);
     }
     if current != old {
         return Err(io::Error::other("the file was modified after cpcap read it"));
     }
-    write_atomically(&path, new, Some(&metadata))
+    write_atomically(&path, new, Some(&metadata))?;
+    Ok(true)
 }
 
 /// Explains a "not found" error for a file that was read earlier.
@@ -150,7 +159,7 @@ fn open_inherited_stream(_: &Path) -> io::Result<Option<File>> {
 const MAX_SYMLINKS: usize = 40;
 
 /// Yields `path`, followed by each target in its chain of symlinks.
-fn symlink_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
+pub(super) fn symlink_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
     let follow = |link: &PathBuf| Some(link.with_file_name(fs::read_link(link).ok()?));
     std::iter::successors(Some(path.to_path_buf()), follow).take(MAX_SYMLINKS + 1)
 }

@@ -9,6 +9,7 @@ pub(crate) mod cutoff;
 pub(crate) mod disk;
 mod error;
 pub(crate) mod io;
+pub(crate) mod lock;
 pub(crate) mod memory;
 pub(crate) mod paths;
 pub(crate) mod process;

@@ -25,6 +25,7 @@ use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
 use crate::edit::{FileTexts, KeptComments, TransferObstacle};
 use crate::host::disk::replace_input;
+use crate::host::lock::EditLock;
 use crate::host::signals::with_signals_deferred;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::flags::{
@@ -550,26 +551,38 @@ fn write_files(
         let error = io::Error::other(protection.describe());
         return Err(CliError::write(sources.get(*file).name(), error));
     }
+    let paths: Vec<_> = files().map(|(file, _)| io.cwd.join(sources.get(*file).name())).collect();
+    let lock = EditLock::acquire(&paths).map_err(|error| CliError::write("the edit", error))?;
     with_signals_deferred(|| {
         let mut written: Vec<(&Source, &str)> = Vec::new();
         for (file, new) in files() {
             let old = sources.get(*file);
-            if let Err(error) = replace_source(old, new, &io.cwd) {
-                for (old, new) in written {
-                    if replace_source(&old.with_text(new), old.text(), &io.cwd).is_err() {
-                        io.complain(&format!("changed {} and could not restore it", old.name()));
-                    }
+            match replace_source(old, new, &io.cwd, &lock) {
+                Ok(true) => written.push((old, new)),
+                // The same edit by another run is not this run's to restore.
+                Ok(false) => {}
+                Err(error) => {
+                    restore_files(&written, &lock, io);
+                    return Err(CliError::write(old.name(), error));
                 }
-                return Err(CliError::write(old.name(), error));
             }
-            written.push((old, new));
         }
         Ok(())
     })?;
+    drop(lock);
     if let Some((file, text)) = stdin.and_then(|file| texts.get_key_value(&file)) {
         io.print_data(&sources.get(*file).encoding().encode(text))?;
     }
     Ok(())
+}
+
+/// Undoes the writes of an edit. Each item has a file as it was read, and its new text.
+fn restore_files(written: &[(&Source, &str)], lock: &EditLock, io: &mut Io<'_>) {
+    for &(old, new) in written {
+        if replace_source(&old.with_text(new), old.text(), &io.cwd, lock).is_err() {
+            io.complain(&format!("changed {} and could not restore it", old.name()));
+        }
+    }
 }
 
 /// Writes one file, unless it is protected.
@@ -579,14 +592,17 @@ pub(super) fn write_source(
     new: &str,
     cwd: &Path,
 ) -> io::Result<()> {
-    match Protection::find(sources, file) {
-        Some(protection) => Err(io::Error::other(protection.describe())),
-        None => replace_source(sources.get(file), new, cwd),
+    if let Some(protection) = Protection::find(sources, file) {
+        return Err(io::Error::other(protection.describe()));
     }
+    let source = sources.get(file);
+    let lock = EditLock::acquire(&[cwd.join(source.name())])?;
+    replace_source(source, new, cwd, &lock)?;
+    Ok(())
 }
 
-/// Replaces the file that `source` was read from, keeping its encoding.
-fn replace_source(source: &Source, new: &str, cwd: &Path) -> io::Result<()> {
+/// Replaces the file that `source` was read from, keeping its encoding. Returns whether it differed.
+fn replace_source(source: &Source, new: &str, cwd: &Path, lock: &EditLock) -> io::Result<bool> {
     if source.rendered_from().is_some() {
         return Err(io::Error::other("it is rendered output"));
     }
@@ -597,7 +613,8 @@ fn replace_source(source: &Source, new: &str, cwd: &Path) -> io::Result<()> {
         return Err(io::Error::other("its name is not UTF-8; rename it first"));
     }
     let encoding = source.encoding();
-    replace_input(&cwd.join(source.name()), &encoding.encode(source.text()), &encoding.encode(new))
+    let path = cwd.join(source.name());
+    replace_input(&path, &encoding.encode(source.text()), &encoding.encode(new), lock)
 }
 
 /// Returns the landscape that an edit would change, if its own plan says why it has no edit.

@@ -6,6 +6,7 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::pluralize;
 use crate::analysis::probes::list_data_files;
 use crate::base::config::baseline::BaselineFile;
+use crate::host::lock::EditLock;
 use crate::host::{CliError, CliResult, Exit, Io, disk};
 use crate::input::baseline;
 use crate::input::runner::LoadedInputs;
@@ -31,6 +32,10 @@ pub(super) fn write_baseline(
         .flat_map(LoadedInputs::all)
         .chain(list_data_files(&loaded.sources))
         .collect();
+    let name = path.display().to_string();
+    // Another run may be recording the findings of other files.
+    let _lock =
+        EditLock::acquire(&[io.cwd.join(&path)]).map_err(|error| CliError::write(&name, error))?;
     let mut previous = baseline::read_previous(
         &args.settings,
         config,
@@ -42,7 +47,6 @@ pub(super) fn write_baseline(
     let coverage = BaselineCoverage::new(args, landscapes, &outcome.implications, &path, &io.cwd);
     previous.accepted.retain(|entry, _| !coverage.covers(entry));
     let (written, kept) = BaselineFile::extend(&previous, &outcome.findings);
-    let name = path.display().to_string();
     baseline::save_baseline(&path, &written, &io.cwd).map_err(|error| {
         CliError::operation(disk::describe_write_error(&name, &io.cwd.join(&path), &error))
     })?;

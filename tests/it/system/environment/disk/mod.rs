@@ -1,5 +1,6 @@
 //! Full disks, read-only files, concurrent modification, signals and concurrent runs.
 
+mod locks;
 mod signals;
 
 use std::ffi::OsStr;
