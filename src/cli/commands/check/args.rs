@@ -88,7 +88,7 @@ const EXAMPLES: &str = "\
 Exit codes:
   0  The change passed
   1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
-  2  The usage or input is invalid, or a git, render or kubectl command failed
+  2  The usage or input is invalid, no profile or Shoot was found, or a program such as git failed
 
 Examples:
   cpcap check

@@ -40,6 +40,8 @@ pub(super) struct CheckResult {
     pub report: CheckReport,
     pub sources: Sources,
     pub now: Time,
+    /// Whether the revisions have objects of any kind that stored objects can depend on.
+    pub supplies_stored_objects: bool,
 }
 
 impl LandscapeCheck<'_> {
@@ -63,6 +65,9 @@ impl LandscapeCheck<'_> {
             return Err(CliError::input(failure.to_string()));
         }
         let now = landscapes[0].settings.now;
+        let supplies_stored_objects = landscapes.iter().any(|loaded| {
+            loaded.has_stored_objects() && !(loaded.primary.is_empty() && loaded.old.is_empty())
+        });
         let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
         let policy = reader.config().map(|config| &config.file.policy);
         let deny = settings::failing_severity(&args.settings, reader.config());
@@ -128,7 +133,7 @@ impl LandscapeCheck<'_> {
         }
         report.add_changed_files(files);
         let sources = add_catalog_report(landscapes.swap_remove(0), &mut report)?;
-        Ok(CheckResult { report, sources, now })
+        Ok(CheckResult { report, sources, now, supplies_stored_objects })
     }
 
     /// Runs without warnings, and returns a result that fails. The change may repair an export that

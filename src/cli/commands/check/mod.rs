@@ -8,10 +8,11 @@ mod landscapes;
 mod output;
 
 use crate::base::config::file::NAME;
+use crate::base::coverage::CoverageGap;
 use crate::base::source::Source;
 use crate::cli::destination::{Destination, resolve_destinations};
 use crate::compare::changed_files::PolicyChange;
-use crate::host::{CliResult, Exit, Io, memory};
+use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::input::runner::{InputRequest, Loader};
 use crate::input::settings::LoadedConfig;
 
@@ -79,7 +80,8 @@ fn check_and_report(
         }
     }
 
-    let CheckResult { mut report, mut sources, now } = result;
+    require_objects(&result, args)?;
+    let CheckResult { mut report, mut sources, now, .. } = result;
     report.rendered = change.rendered_label;
     for change in review.policy_changes {
         report.add_policy_change(&change.file, change.description, &mut sources);
@@ -99,4 +101,23 @@ fn check_and_report(
         return Ok(Exit::Failure);
     }
     Ok(Exit::from_findings(report.summary.exit_code() != 0))
+}
+
+/// Refuses to pass revisions without a profile or Shoot, because every other change would pass too.
+fn require_objects(result: &CheckResult, args: &CheckArgs) -> CliResult<()> {
+    let summary = &result.report.summary;
+    let has_no_objects = summary.gaps().iter().any(|gap| gap.kind == CoverageGap::NoObjects);
+    let has_result = summary.exit_code() != 0 || summary.changed_objects > 0;
+    if !has_no_objects || has_result || result.supplies_stored_objects {
+        return Ok(());
+    }
+    let scope = match &args.input.landscapes.landscape {
+        Some(name) => format!(" in the landscape `{name}`"),
+        None => String::new(),
+    };
+    Err(CliError::input(format!(
+        "nothing was checked, because neither revision has a CloudProfile, NamespacedCloudProfile \
+         or Shoot{scope}; list their sources under `landscapes` in {NAME}, or render them and use \
+         `cpcap check --rendered`"
+    )))
 }
