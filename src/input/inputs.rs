@@ -22,7 +22,7 @@ use crate::host::memory;
 use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
 use crate::input::flags::InputArgs;
 use crate::input::patches;
-use crate::input::repository::{Confinement, skipped_tracked_files};
+use crate::input::repository::{Confinement, SkippedFiles, walk_directory};
 use crate::input::values;
 
 /// A path that could not be read.
@@ -384,30 +384,23 @@ impl<'a> FileSearch<'a> {
     /// Adds the manifests below a directory. Returns whether there were any.
     fn add_directory(&mut self, absolute: &Path, display_path: &Path) -> bool {
         let exclude = self.exclude.clone();
-        let walker = WalkBuilder::new(absolute)
-            .standard_filters(!self.includes_hidden)
-            .follow_links(false)
-            .filter_entry(move |entry| !matches_patterns(&exclude, entry.path()))
-            .build();
-        let mut directories = Vec::new();
-        let mut visited = HashSet::new();
-        for entry in walker {
-            match entry {
-                Ok(entry) => {
-                    if entry.file_type().is_some_and(|kind| kind.is_dir()) {
-                        directories.push(entry.path().to_owned());
-                    }
-                    visited.insert(entry.into_path());
-                }
-                Err(error) => {
-                    self.failures.push(convert_search_error(&error, absolute, display_path));
-                }
+        let is_included = move |path: &Path| !matches_patterns(&exclude, path);
+        let skipped =
+            if self.includes_hidden { SkippedFiles::None } else { SkippedFiles::IgnoredAndHidden };
+        let listing = match walk_directory(absolute, skipped, is_included) {
+            Ok(listing) => listing,
+            Err(error) => {
+                let name = format_found_path(&error.path, absolute, display_path);
+                self.failures.push(UnreadablePath::new(name, error.reason));
+                return false;
             }
+        };
+        for error in &listing.errors {
+            self.failures.push(convert_search_error(error, absolute, display_path));
         }
-        // git does not apply `.gitignore` to tracked files.
-        let mut paths = skipped_tracked_files(absolute, &directories, &visited);
+        let mut paths = listing.find_skipped_tracked_files(absolute);
         paths.retain(|path| !matches_patterns(self.exclude, path));
-        paths.extend(visited);
+        paths.extend(listing.paths);
         paths.retain(|path| (self.is_wanted)(absolute, path));
         let root = absolute_name(absolute);
         for path in &paths {
@@ -522,14 +515,19 @@ fn convert_search_error(
 ) -> UnreadablePath {
     match error {
         ignore::Error::WithPath { path, err } => {
-            let path = path
-                .strip_prefix(absolute)
-                .map_or_else(|_| path.clone(), |below| display_path.join(below));
             let reason = err.io_error().map_or_else(|| err.to_string(), describe_search_error);
-            UnreadablePath::new(format_path(&path), reason)
+            UnreadablePath::new(format_found_path(path, absolute, display_path), reason)
         }
         ignore::Error::WithDepth { err, .. } => convert_search_error(err, absolute, display_path),
         other => UnreadablePath::new(format_path(display_path), other),
+    }
+}
+
+/// Returns the display name of a path that the search of the directory `absolute` came across.
+fn format_found_path(path: &Path, absolute: &Path, display_path: &Path) -> String {
+    match path.strip_prefix(absolute) {
+        Ok(below) => format_path(&display_path.join(below)),
+        Err(_) => format_path(path),
     }
 }
 

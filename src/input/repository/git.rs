@@ -11,6 +11,7 @@ use crate::host::CliError;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 use crate::input::repository::batch::{BatchProcesses, FileAttributes};
 use crate::input::repository::settings::{self, GitSettings};
+use crate::input::repository::walk::UnsafeIgnoreFile;
 
 const REMOTE_HEAD: &str = "refs/remotes/origin/HEAD";
 const LIMITS: ProcessLimits =
@@ -22,6 +23,7 @@ pub(crate) enum GitError {
     UnknownRevision(String),
     NoMergeBase(String, String),
     NoDefaultBranch,
+    UnsafeIgnoreFile(UnsafeIgnoreFile),
     Process(ProcessError),
 }
 
@@ -42,6 +44,7 @@ impl fmt::Display for GitError {
             Self::NoDefaultBranch => f.write_str(
                 "cannot determine the default branch; specify the base revision with --base",
             ),
+            Self::UnsafeIgnoreFile(error) => error.fmt(f),
             Self::Process(error) => write!(f, "`git` {error}"),
         }
     }
@@ -282,9 +285,10 @@ pub(crate) fn ref_names(directory: &Path) -> Vec<String> {
     names.lines().map(str::to_owned).collect()
 }
 
-/// Lists the tracked files that match `.gitignore`, relative to `directory`.
-pub(super) fn tracked_ignored_files(directory: &Path) -> Vec<String> {
-    let args = ["ls-files", "--cached", "--ignored", "--exclude-standard", "-z"];
-    let paths = Repository::at(directory).text(&args).unwrap_or_default();
+/// Lists the tracked files, also those of submodules, relative to `directory`. With `is_nested`, it
+/// is a checkout inside the one that a git hook runs for.
+pub(super) fn list_tracked_files(directory: &Path, is_nested: bool) -> Vec<String> {
+    let repository = Repository { is_submodule: is_nested, ..Repository::at(directory) };
+    let paths = repository.text(&["ls-files", "--recurse-submodules", "-z"]).unwrap_or_default();
     paths.split_terminator('\0').map(str::to_owned).collect()
 }

@@ -4,11 +4,10 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use ignore::WalkBuilder;
-
 use crate::base::threads::lock;
 use crate::input::repository::git::{Commit, GitError, Repository};
 use crate::input::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
+use crate::input::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
 use crate::input::repository::{Origin, is_within, join_path, split_path};
 
 const SYMLINK_MODE: &str = "120000";
@@ -52,34 +51,34 @@ impl FileTree {
         repository: &Repository,
         max_file_size: u64,
     ) -> Result<Self, GitError> {
+        // git would wait forever for an ignore file that is a pipe.
+        walk_directory(&repository.root, SkippedFiles::Ignored, |_| true)
+            .map_err(GitError::UnsafeIgnoreFile)?;
         let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.add_work_tree(repository, "")?;
         Ok(builder.finish())
     }
 
-    /// Lists a directory without running git.
-    pub(crate) fn from_directory(root: &Path, max_file_size: u64) -> Self {
+    /// Lists a directory, which need not be in a checkout, without the untracked files that git ignores.
+    pub(crate) fn from_directory(
+        root: &Path,
+        max_file_size: u64,
+    ) -> Result<Self, UnsafeIgnoreFile> {
         let mut builder = TreeBuilder::new(&Repository::at(root), max_file_size);
-        let walk = WalkBuilder::new(root)
-            .hidden(false)
-            .filter_entry(|entry| entry.file_name() != ".git")
-            .build();
-        for entry in walk {
-            match entry {
-                Ok(entry) if entry.depth() > 0 => {
-                    if let Some(path) = builder.tree.relative_path(entry.path()) {
-                        builder.add_from_disk(&path, None);
-                    }
-                }
-                Err(ignore::Error::WithPath { path, err }) => {
-                    if let Some(path) = builder.tree.relative_path(&path) {
-                        builder.skip(&path, SkipReason::Unreadable(err.to_string()), None);
-                    }
-                }
-                _ => {}
+        let listing = walk_directory(root, SkippedFiles::Ignored, |_| true)?;
+        for file in listing.paths.iter().chain(&listing.find_skipped_tracked_files(root)) {
+            if let Some(path) = builder.tree.relative_path(file).filter(|path| !path.is_empty()) {
+                builder.add_from_disk(&path, None);
             }
         }
-        builder.finish()
+        for error in listing.errors {
+            if let ignore::Error::WithPath { path, err } = error
+                && let Some(path) = builder.tree.relative_path(&path)
+            {
+                builder.skip(&path, SkipReason::Unreadable(err.to_string()), None);
+            }
+        }
+        Ok(builder.finish())
     }
 }
 

@@ -9,15 +9,15 @@ mod git;
 mod listing;
 mod origin;
 mod settings;
-mod tracked;
 mod tree;
+mod walk;
 
 pub(crate) use base::{NewerCommits, find_base};
 pub(crate) use confinement::Confinement;
 pub(crate) use git::{Commit, Repository, ref_names};
 pub(crate) use origin::{Origin, normalize_url};
-pub(crate) use tracked::skipped_tracked_files;
 pub(crate) use tree::{FileTree, SkipReason};
+pub(crate) use walk::{SkippedFiles, walk_directory};
 
 /// Resolves `path` against `directory`. Returns `None` if it is absolute or leaves the root.
 pub(crate) fn join_path(directory: &str, path: &str) -> Option<String> {

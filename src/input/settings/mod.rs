@@ -18,6 +18,7 @@ use crate::base::config::{ProviderRules, RuleSelection, SelectionLayer};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::{FileId, LineColumn, Place, Sources, Span};
+use crate::host::disk::reject_special_file;
 use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
 use crate::host::{CliError, CliResult, Io};
 use crate::input::flags::{ConfigFileArgs, ProviderArgs};
@@ -92,6 +93,10 @@ pub(crate) fn load_config(
         CliError::Config(format!("cannot read the configuration file {}: {reason}", name.display()))
     };
     Confinement::new(&io.cwd).check(&path).map_err(|error| unreadable(&error))?;
+    // `--config` may name a pipe of the shell.
+    if args.config.is_none() {
+        reject_special_file(&path).map_err(|error| unreadable(&error))?;
+    }
     let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources)
         .map_err(|error| unreadable(&error))?;
     let file = parse_or_report(input, &sources, io)?;

@@ -1,9 +1,11 @@
 //! Keeps the paths in a configuration file inside its repository, since a pull request controls them.
 
+use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
 use super::LoadedConfig;
 use crate::base::model::cursor::Spanned;
+use crate::host::disk::reject_special_file;
 use crate::host::paths::{find_checkout_root, identify_path, normalize_path};
 use crate::host::{CliError, CliResult, Io};
 use crate::input::flags::InputArgs;
@@ -58,16 +60,33 @@ impl LoadedConfig {
         if !is_overridden && let Some(path) = outside.first() {
             self.require_inside(path, cwd)?;
         }
+        if !is_overridden {
+            paths.iter().try_for_each(|path| self.require_regular(path))?;
+        }
         Ok(outside)
     }
 
     /// Fails if the `baseline` setting names a path outside the repository.
     pub(crate) fn confine_baseline(&self, cwd: &Path) -> CliResult<()> {
-        self.file.baseline.iter().try_for_each(|path| self.require_inside(path, cwd))
+        self.file.baseline.iter().try_for_each(|path| self.confine_file(path, cwd))
     }
 
     pub(crate) fn confine_catalogs(&self, cwd: &Path) -> CliResult<()> {
-        self.file.machine_catalogs.iter().try_for_each(|path| self.require_inside(path, cwd))
+        self.file.machine_catalogs.iter().try_for_each(|path| self.confine_file(path, cwd))
+    }
+
+    fn confine_file(&self, path: &Spanned<String>, cwd: &Path) -> CliResult<()> {
+        self.require_inside(path, cwd)?;
+        self.require_regular(path)
+    }
+
+    /// Only the command line may name a pipe.
+    fn require_regular(&self, path: &Spanned<String>) -> CliResult<()> {
+        reject_special_file(&self.dir.join(&path.value)).map_err(|error| self.refuse(path, &error))
+    }
+
+    fn refuse(&self, path: &Spanned<String>, reason: &dyn Display) -> CliError {
+        CliError::Config(format!("{}: cannot read `{}`: {reason}", self.name(), path.value))
     }
 
     /// A file that is in no repository is the user's own. One in another repository may also name
@@ -93,10 +112,7 @@ impl LoadedConfig {
             let files = inputs::find_files(&self.resolve_path(path, cwd), cwd).unwrap_or_default();
             result = files.iter().try_for_each(|(_, file)| check(file));
         }
-        result.map_err(|error| {
-            let name = self.name();
-            CliError::Config(format!("{name}: cannot read `{}`: {error}", path.value))
-        })
+        result.map_err(|error| self.refuse(path, &error))
     }
 }
 

@@ -11,7 +11,7 @@ use crate::cli::destination::{Destination, find_checkout};
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io, disk};
 use crate::input::inputs::{format_path, has_manifest_extension};
-use crate::input::repository::{FileTree, is_manifest_name};
+use crate::input::repository::{FileTree, SkippedFiles, is_manifest_name, walk_directory};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 use crate::output::json;
 use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
@@ -159,10 +159,7 @@ fn format_report(
 }
 
 fn find_any_file(cwd: &Path) -> Option<String> {
-    let mut walk = ignore::WalkBuilder::new(cwd);
-    walk.hidden(false)
-        .sort_by_file_name(Ord::cmp)
-        .filter_entry(|entry| entry.file_name() != ".git");
-    let file = walk.build().flatten().find(|entry| entry.path().is_file())?;
-    Some(format_path(file.path().strip_prefix(cwd).ok()?))
+    let listing = walk_directory(cwd, SkippedFiles::Ignored, |_| true).ok()?;
+    let file = listing.paths.iter().filter(|path| path.is_file()).min()?;
+    Some(format_path(file.strip_prefix(cwd).ok()?))
 }

@@ -149,10 +149,11 @@ impl DiffInputs {
         let options = reader.options();
         let cwd = io.cwd.clone();
         let roots = [old, new].map(|path| identify_path(&cwd, path));
-        let trees = roots
-            .iter()
-            .all(|root| root.is_dir())
-            .then(|| roots.map(|root| FileTree::from_directory(&root, options.max_file_size)));
+        let list = |root| FileTree::from_directory(root, options.max_file_size);
+        let trees = match &roots {
+            [old, new] if old.is_dir() && new.is_dir() => Some([list(old)?, list(new)?]),
+            _ => None,
+        };
         if let Some([old, new]) = &trees
             && reader.renders_any_path()
             && are_checkouts([old, new], reader, io)?

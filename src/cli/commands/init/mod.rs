@@ -29,7 +29,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     if io.cwd.join(NAME).symlink_metadata().is_ok() {
         return Err(exists());
     }
-    let proposal = propose_landscapes(&io.cwd, io);
+    let proposal = propose_landscapes(&io.cwd, io)?;
     let policy = format_policy(&proposal);
     let settings = format!("{}{}", proposal.inputs, policy.as_deref().unwrap_or_default());
     let text = format_file(&proposal.inputs, policy.as_deref().unwrap_or("#check:\n"));

@@ -40,6 +40,8 @@ pub(super) fn open_site<'p>(
         return Err(CliError::usage(format!("cannot write {name}: not a directory")));
     }
     fs::create_dir_all(dir).map_err(|error| CliError::write(name, error))?;
+    disk::reject_special_file(&dir.join(MANIFEST_FILE))
+        .map_err(|error| CliError::write(format_args!("{name}/{MANIFEST_FILE}"), error))?;
     let generated_files = generated_files(dir).map_err(|error| CliError::write(name, error))?;
     let Some(generated_files) = generated_files else {
         return Err(CliError::usage(format!(

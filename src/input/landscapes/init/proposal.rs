@@ -16,7 +16,7 @@ use crate::analysis::messages::join_truncated;
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::host::Io;
+use crate::host::{CliResult, Io};
 use crate::input::landscapes::coverage::templates::{
     list_unfilled_templates, list_unread_templates,
 };
@@ -101,8 +101,8 @@ struct Proposer<'a> {
     deployed: LoadedSources,
 }
 
-pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
-    let tree = FileTree::from_directory(directory, MAX_FILE_SIZE);
+pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> CliResult<Proposal> {
+    let tree = FileTree::from_directory(directory, MAX_FILE_SIZE)?;
     let mut sources = Sources::default();
     let exclude = Gitignore::empty();
     let mut proposer = Proposer::new(ManifestLoader {
@@ -213,7 +213,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     }
     let mut exported = exports.iter().flat_map(|export| &export.objects);
     let mut texts = loader.sources.iter().map(|(_, source)| source.text());
-    Proposal {
+    Ok(Proposal {
         has_objects: !landscapes.is_empty() || !plain_objects.is_empty(),
         has_production_shoots: texts.any(has_production_shoot)
             || exported.any(is_production_shoot)
@@ -227,7 +227,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
             .collect(),
         remarks,
         warnings,
-    }
+    })
 }
 
 fn describe_undeployed(files: &[&String]) -> Option<String> {

@@ -67,7 +67,7 @@ pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<
             return Ok(tree);
         }
     }
-    Ok(FileTree::from_directory(&directory, max_file_size))
+    Ok(FileTree::from_directory(&directory, max_file_size)?)
 }
 
 /// A revision to load manifests from, and optionally an older one to compare it with.

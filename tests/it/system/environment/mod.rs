@@ -6,6 +6,7 @@ mod disk;
 mod folders;
 mod limits;
 mod pipes;
+mod special_files;
 mod world;
 
 use std::collections::BTreeMap;

@@ -71,7 +71,11 @@ pub(crate) fn find_gaps(
         find_template_gaps(loader, revision, search.directory);
     }
     for checkout in &tree.nested_checkouts {
-        let files = FileTree::from_directory(&tree.root.join(checkout), tree.max_file_size);
+        // Listing the work tree has already refused the unsafe ignore files in it.
+        let Ok(files) = FileTree::from_directory(&tree.root.join(checkout), tree.max_file_size)
+        else {
+            continue;
+        };
         let has_users = |path: &&str| {
             let text = files.read_lossy(path);
             !loader.is_excluded(&format!("{checkout}/{path}"))

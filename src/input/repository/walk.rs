@@ -1,0 +1,164 @@
+//! Walks a directory without the files that git ignores, and refuses ignore files that are unsafe to read.
+
+use std::collections::{BTreeSet, HashSet};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+use std::{fmt, fs, io};
+
+use ignore::{DirEntry, Walk, WalkBuilder};
+
+use crate::host::CliError;
+use crate::host::disk::reject_special_file;
+use crate::host::paths::find_checkout_root;
+use crate::input::repository::git::list_tracked_files;
+use crate::input::repository::{Confinement, is_hidden};
+
+/// The files that the walk itself reads in each directory.
+const GIT_IGNORE_FILES: [&str; 2] = [".gitignore", ".git/info/exclude"];
+/// The files that git, Helm or Flux reads as settings.
+const TOOL_SETTINGS: [&str; 4] = [".gitattributes", ".gitmodules", ".helmignore", ".sourceignore"];
+
+/// An ignore file, or a similar one, whose reading might never end.
+#[derive(Clone, Debug)]
+pub(crate) struct UnsafeIgnoreFile {
+    pub path: PathBuf,
+    pub reason: String,
+}
+
+impl fmt::Display for UnsafeIgnoreFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot read {}: {}", self.path.display(), self.reason)
+    }
+}
+
+impl std::error::Error for UnsafeIgnoreFile {}
+
+impl From<UnsafeIgnoreFile> for CliError {
+    fn from(error: UnsafeIgnoreFile) -> Self {
+        Self::operation(error)
+    }
+}
+
+/// Which files a walk leaves out. `.ignore` files have no effect, because git does not read them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SkippedFiles {
+    None,
+    /// `.git`, and the files that match git's ignore rules.
+    Ignored,
+    IgnoredAndHidden,
+}
+
+#[derive(Default)]
+pub(crate) struct DirectoryListing {
+    /// The files, links and directories, starting with the root.
+    pub paths: Vec<PathBuf>,
+    directories: Vec<PathBuf>,
+    pub errors: Vec<ignore::Error>,
+}
+
+impl DirectoryListing {
+    fn new(walk: Walk) -> Self {
+        let mut listing = Self::default();
+        for entry in walk {
+            match entry {
+                Ok(entry) => {
+                    if is_directory(&entry) {
+                        listing.directories.push(entry.path().to_owned());
+                    }
+                    listing.paths.push(entry.into_path());
+                }
+                Err(error) => listing.errors.push(error),
+            }
+        }
+        listing
+    }
+
+    /// Returns the tracked files that the walk of `root` skipped, unless they are hidden. git does not
+    /// apply its ignore rules to those. It is only run in a checkout in which something was skipped.
+    pub(crate) fn find_skipped_tracked_files(&self, root: &Path) -> Vec<PathBuf> {
+        let visited: HashSet<&PathBuf> = self.paths.iter().collect();
+        let was_skipped = |child: fs::DirEntry| {
+            !is_hidden(&child.file_name().to_string_lossy()) && !visited.contains(&child.path())
+        };
+        let mut checkouts = BTreeSet::new();
+        for directory in &self.directories {
+            if directory.read_dir().into_iter().flatten().flatten().any(was_skipped)
+                && let Some(checkout) = find_checkout_root(directory)
+            {
+                checkouts.insert(if checkout.starts_with(root) { checkout } else { root });
+            }
+        }
+        let mut files = Vec::new();
+        for checkout in checkouts {
+            let mut names = list_tracked_files(checkout, checkout != root);
+            names.retain(|name| !is_hidden(name));
+            files.extend(names.iter().map(|name| checkout.join(name)));
+        }
+        files.retain(|file| !visited.contains(file) && file.symlink_metadata().is_ok());
+        files
+    }
+}
+
+/// Lists `root` and everything below it that `is_wanted`. Links to directories are not followed.
+pub(crate) fn walk_directory(
+    root: &Path,
+    skipped: SkippedFiles,
+    is_wanted: impl Fn(&Path) -> bool + Send + Sync + 'static,
+) -> Result<DirectoryListing, UnsafeIgnoreFile> {
+    let mut builder = WalkBuilder::new(root);
+    if skipped == SkippedFiles::None {
+        builder.standard_filters(false).filter_entry(move |entry| is_wanted(entry.path()));
+        return Ok(DirectoryListing::new(builder.build()));
+    }
+    let real_root = root.canonicalize().unwrap_or_else(|_| root.to_owned());
+    let confinement = Confinement::new(&real_root);
+    for directory in real_root.ancestors() {
+        check_ignore_files(directory, &confinement)?;
+    }
+    let failure = Arc::new(OnceLock::new());
+    let first_failure = Arc::clone(&failure);
+    // The walker reads the ignore files of a directory only after this has accepted it.
+    builder.filter_entry(move |entry| {
+        if entry.file_name() == ".git" || !is_wanted(entry.path()) {
+            return false;
+        }
+        check_entry(entry, &confinement).map_err(|error| first_failure.set(error)).is_ok()
+    });
+    builder.ignore(false).hidden(skipped == SkippedFiles::IgnoredAndHidden);
+    let listing = DirectoryListing::new(builder.build());
+    match failure.get() {
+        Some(failure) => Err(failure.clone()),
+        None => Ok(listing),
+    }
+}
+
+fn is_directory(entry: &DirEntry) -> bool {
+    entry.file_type().is_some_and(|kind| kind.is_dir())
+}
+
+fn check_entry(entry: &DirEntry, confinement: &Confinement) -> Result<(), UnsafeIgnoreFile> {
+    if is_directory(entry) {
+        return check_ignore_files(entry.path(), confinement);
+    }
+    if TOOL_SETTINGS.iter().any(|name| entry.file_name() == *name) {
+        reject_special_file(entry.path()).map_err(|error| refuse(entry.path(), &error))?;
+    }
+    Ok(())
+}
+
+fn check_ignore_files(directory: &Path, confinement: &Confinement) -> Result<(), UnsafeIgnoreFile> {
+    let [gitignore, exclude] = GIT_IGNORE_FILES.map(|name| directory.join(name));
+    for file in [&gitignore, &exclude] {
+        reject_special_file(file).map_err(|error| refuse(file, &error))?;
+    }
+    // A pull request could link to a file in `/proc`, which looks regular and has no end.
+    if gitignore.is_symlink() && gitignore.is_file() && confinement.check(&gitignore).is_err() {
+        let error = io::Error::other("it links out of the repository; replace it with a copy");
+        return Err(refuse(&gitignore, &error));
+    }
+    Ok(())
+}
+
+fn refuse(path: &Path, error: &io::Error) -> UnsafeIgnoreFile {
+    UnsafeIgnoreFile { path: path.to_owned(), reason: error.to_string() }
+}
