@@ -62,16 +62,52 @@ pub(super) fn select_by_pathspec<'f>(pathspec: &str, files: &[&'f str]) -> Vec<&
 /// Selects the `files` that a pattern in `valueFiles` matches, in the order in which Helm gets them.
 pub(super) fn expand_values_pattern<'f>(pattern: &str, files: &[&'f str]) -> Vec<&'f str> {
     let whole = PathPattern::new(pattern, Dialect::ValuesFiles);
-    let segments: Vec<&str> = pattern.split('/').collect();
-    let compile_segment = |segment: &&str| PathPattern::new(segment, Dialect::ValuesFiles);
-    let runs: Vec<Vec<PathPattern>> = segments
-        .split(|segment| *segment == "**")
-        .map(|run| run.iter().map(compile_segment).collect())
-        .collect();
+    let order = ValuesOrder::new(pattern);
     let matches = files.iter().copied().filter(|file| whole.matches(file));
-    let mut ranked: Vec<_> = matches.map(|file| (split_at_runs(file, &runs), file)).collect();
+    let mut ranked: Vec<_> = matches.map(|file| (order.rank(file), file)).collect();
     ranked.sort_unstable();
     ranked.into_iter().map(|(_, file)| file).collect()
+}
+
+/// The order of the files that a pattern in `valueFiles` matches.
+struct ValuesOrder {
+    /// In a pattern with both `**` and `{a,b}`, the segments up to the last alternatives. The paths
+    /// that they match are compared as text.
+    head: Option<PathPattern>,
+    tail: PathPattern,
+    /// The segments of the tail, split at each `**`.
+    runs: Vec<Vec<PathPattern>>,
+}
+
+impl ValuesOrder {
+    fn new(pattern: &str) -> Self {
+        let compile_part = |part: &str| PathPattern::new(part, Dialect::ValuesFiles);
+        let segments: Vec<&str> = pattern.split('/').collect();
+        let head_length = match segments.iter().rposition(|segment| segment.contains('}')) {
+            Some(last) if pattern.trim_end_matches('*').contains("**") => last + 1,
+            _ => 0,
+        };
+        let (head, tail) = segments.split_at(head_length);
+        let runs = tail.split(|segment| *segment == "**");
+        Self {
+            head: (!head.is_empty()).then(|| compile_part(&head.join("/"))),
+            tail: compile_part(&tail.join("/")),
+            runs: runs.map(|run| run.iter().copied().map(compile_part).collect()).collect(),
+        }
+    }
+
+    fn rank<'p>(&self, path: &'p str) -> (&'p str, Vec<Vec<&'p str>>) {
+        let Some(head) = &self.head else {
+            return ("", split_at_runs(path, &self.runs));
+        };
+        for (slash, _) in path.match_indices('/') {
+            let (start, rest) = (&path[..slash], &path[slash + 1..]);
+            if head.matches(start) && self.tail.matches(rest) {
+                return (start, split_at_runs(rest, &self.runs));
+            }
+        }
+        (path, Vec::new())
+    }
 }
 
 /// Splits the names in `path` into those that each `**` matches, and those of the `runs` of segments
@@ -81,7 +117,7 @@ fn split_at_runs<'p>(path: &'p str, runs: &[Vec<PathPattern>]) -> Vec<Vec<&'p st
     let mut rest = &names[..];
     let mut parts = Vec::new();
     for (index, run) in runs.iter().enumerate() {
-        // Alternatives that contain `/` have no fixed number of names.
+        // Alternatives that contain `/` match fewer names than they have segments.
         let Some(last_start) = rest.len().checked_sub(run.len()) else { break };
         let is_match = |start: &usize| {
             run.iter().zip(&rest[*start..]).all(|(pattern, name)| pattern.matches(name))
@@ -226,6 +262,7 @@ mod tests {
         assert_eq!(expand("e/*/v"), "e/a/v e/a-b/v e/live/v");
         assert_eq!(expand("e/**/live/*"), "e/live/v e/a/live/v");
         assert_eq!(expand("e/{live,a}/*v"), "e/a/v e/live/v");
+        assert_eq!(expand("e/**/{v,w}"), files.join(" "));
     }
 
     #[test]
