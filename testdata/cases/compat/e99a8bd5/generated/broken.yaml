@@ -1,0 +1,3 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+spec: [
