@@ -11,7 +11,7 @@ use crate::host::CliError;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 use crate::input::repository::batch::{BatchProcesses, FileAttributes};
 use crate::input::repository::settings::{self, GitSettings};
-use crate::input::repository::walk::UnsafeIgnoreFile;
+use crate::input::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
 
 const REMOTE_HEAD: &str = "refs/remotes/origin/HEAD";
 const LIMITS: ProcessLimits =
@@ -80,6 +80,7 @@ pub(crate) struct Repository {
 struct SharedState {
     processes: BatchProcesses,
     settings: OnceLock<GitSettings>,
+    unsafe_file: OnceLock<Option<UnsafeIgnoreFile>>,
     /// The branch that `origin/HEAD` points to, as `origin/NAME`.
     remote_head: OnceLock<Option<String>>,
 }
@@ -135,6 +136,15 @@ impl Repository {
             let listing = self.text(&["config", "--null", "--get-regexp", settings::KEYS]);
             GitSettings::parse(&listing.unwrap_or_default())
         })
+    }
+
+    /// git reads the ignore and attribute files of the work tree, and would wait forever for a pipe.
+    pub(super) fn reject_unsafe_files(&self) -> Result<(), GitError> {
+        let search = || walk_directory(&self.root, SkippedFiles::Ignored, |_| true).err();
+        match self.shared.unsafe_file.get_or_init(search) {
+            Some(file) => Err(GitError::UnsafeIgnoreFile(file.clone())),
+            None => Ok(()),
+        }
     }
 
     pub(crate) fn has_work_tree(&self) -> Result<bool, GitError> {

@@ -25,6 +25,7 @@ impl FileTree {
         commit: &Commit,
         max_file_size: u64,
     ) -> Result<Self, GitError> {
+        repository.reject_unsafe_files()?;
         let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.tree.label = Some(commit.label.clone());
         builder.tree.origin = Arc::new(Origin::new(repository, Some(&commit.name)));
@@ -51,9 +52,7 @@ impl FileTree {
         repository: &Repository,
         max_file_size: u64,
     ) -> Result<Self, GitError> {
-        // git would wait forever for an ignore file that is a pipe.
-        walk_directory(&repository.root, SkippedFiles::Ignored, |_| true)
-            .map_err(GitError::UnsafeIgnoreFile)?;
+        repository.reject_unsafe_files()?;
         let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.add_work_tree(repository, "")?;
         Ok(builder.finish())

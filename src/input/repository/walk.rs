@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
-use std::{fmt, fs, io};
+use std::{fmt, fs};
 
 use ignore::{DirEntry, Walk, WalkBuilder};
 
@@ -13,8 +13,6 @@ use crate::host::paths::find_checkout_root;
 use crate::input::repository::git::list_tracked_files;
 use crate::input::repository::{Confinement, is_hidden};
 
-/// The files that the walk itself reads in each directory.
-const GIT_IGNORE_FILES: [&str; 2] = [".gitignore", ".git/info/exclude"];
 /// The files that git, Helm or Flux reads as settings.
 const TOOL_SETTINGS: [&str; 4] = [".gitattributes", ".gitmodules", ".helmignore", ".sourceignore"];
 
@@ -141,24 +139,41 @@ fn check_entry(entry: &DirEntry, confinement: &Confinement) -> Result<(), Unsafe
         return check_ignore_files(entry.path(), confinement);
     }
     if TOOL_SETTINGS.iter().any(|name| entry.file_name() == *name) {
-        reject_special_file(entry.path()).map_err(|error| refuse(entry.path(), &error))?;
+        check_file(entry.path())?;
     }
     Ok(())
 }
 
 fn check_ignore_files(directory: &Path, confinement: &Confinement) -> Result<(), UnsafeIgnoreFile> {
-    let [gitignore, exclude] = GIT_IGNORE_FILES.map(|name| directory.join(name));
-    for file in [&gitignore, &exclude] {
-        reject_special_file(file).map_err(|error| refuse(file, &error))?;
+    if let Some(git_directory) = find_git_directory(directory) {
+        check_file(&git_directory.join("info/exclude"))?;
+        check_file(&git_directory.join("info/attributes"))?;
     }
+    let gitignore = directory.join(".gitignore");
+    check_file(&gitignore)?;
     // A pull request could link to a file in `/proc`, which looks regular and has no end.
     if gitignore.is_symlink() && gitignore.is_file() && confinement.check(&gitignore).is_err() {
-        let error = io::Error::other("it links out of the repository; replace it with a copy");
-        return Err(refuse(&gitignore, &error));
+        let reason = "it links out of the repository; replace it with a copy".to_owned();
+        return Err(UnsafeIgnoreFile { path: gitignore, reason });
     }
     Ok(())
 }
 
-fn refuse(path: &Path, error: &io::Error) -> UnsafeIgnoreFile {
-    UnsafeIgnoreFile { path: path.to_owned(), reason: error.to_string() }
+fn check_file(path: &Path) -> Result<(), UnsafeIgnoreFile> {
+    reject_special_file(path)
+        .map_err(|error| UnsafeIgnoreFile { path: path.to_owned(), reason: error.to_string() })
+}
+
+/// Returns the directory with git's own files, if `checkout` is the root of one. The work trees of a
+/// repository share it.
+fn find_git_directory(checkout: &Path) -> Option<PathBuf> {
+    let entry = checkout.join(".git");
+    let metadata = entry.metadata().ok()?;
+    if !metadata.is_file() {
+        return Some(entry);
+    }
+    let link = fs::read_to_string(entry).ok()?;
+    let own = checkout.join(link.strip_prefix("gitdir: ")?.trim_end());
+    let common = fs::read_to_string(own.join("commondir")).unwrap_or_default();
+    Some(own.join(common.trim_end()))
 }

@@ -75,6 +75,8 @@ pub(crate) struct ChangeFindings {
     wrapper_edits: Vec<(String, Finding)>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
+    /// Whether the new revision has no profile or Shoot, but an object that a Shoot elsewhere refers to.
+    pub has_only_dependencies: bool,
 }
 
 impl ChangeFindings {
@@ -183,8 +185,23 @@ pub(crate) fn check_change<'a>(
         .filter_map(|file| Some((file.name.clone(), file.find_user(&neighbors)?)))
         .collect();
     let wrapper_edits = wrappers::find_wrapper_edits(request);
-    (
-        comparison,
-        ChangeFindings { lint, causes, neighbor_edits, unread_files, wrapper_edits, dry_run },
-    )
+    let has_only_dependencies = lint.objects == 0 && has_dependency(&neighbors, request.new);
+    let findings = ChangeFindings {
+        lint,
+        causes,
+        neighbor_edits,
+        unread_files,
+        wrapper_edits,
+        dry_run,
+        has_only_dependencies,
+    };
+    (comparison, findings)
+}
+
+/// Whether a Shoot refers to an object in one of `files`.
+fn has_dependency(neighbors: &Neighbors<'_>, files: &[InputFile]) -> bool {
+    let files: HashSet<FileId> = files.iter().map(|input| input.file).collect();
+    let targets = neighbors.shoots().flat_map(|shoot| neighbors.list_dependencies(shoot));
+    let mut objects = targets.flat_map(|target| neighbors.manifests.candidates(target));
+    objects.any(|object| files.contains(&object.file))
 }

@@ -40,8 +40,8 @@ pub(super) struct CheckResult {
     pub report: CheckReport,
     pub sources: Sources,
     pub now: Time,
-    /// Whether the revisions have objects of any kind that stored objects can depend on.
-    pub supplies_stored_objects: bool,
+    /// Whether a landscape has only objects that Shoots elsewhere refer to, such as bindings.
+    pub has_only_dependencies: bool,
 }
 
 impl LandscapeCheck<'_> {
@@ -65,9 +65,6 @@ impl LandscapeCheck<'_> {
             return Err(CliError::input(failure.to_string()));
         }
         let now = landscapes[0].settings.now;
-        let supplies_stored_objects = landscapes.iter().any(|loaded| {
-            loaded.has_stored_objects() && !(loaded.primary.is_empty() && loaded.old.is_empty())
-        });
         let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
         let policy = reader.config().map(|config| &config.file.policy);
         let deny = settings::failing_severity(&args.settings, reader.config());
@@ -84,6 +81,7 @@ impl LandscapeCheck<'_> {
             all.iter().map(|landscape| Duplicates::find(*landscape, &all)).collect();
         let mistakes = find_mistakes(&landscapes, policy);
         let mut neighbor_paths = HashSet::new();
+        let mut has_only_dependencies = false;
         let client = loader.create_dry_run_client(io);
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&client));
         let total = landscapes.len();
@@ -115,6 +113,7 @@ impl LandscapeCheck<'_> {
             if let Some(results) = &findings.dry_run {
                 report.add_dry_run(results);
             }
+            has_only_dependencies |= findings.has_only_dependencies;
             let files = findings.list_neighbor_files();
             neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
             let mut assessment = findings.assess(&comparison, request, policy);
@@ -133,7 +132,7 @@ impl LandscapeCheck<'_> {
         }
         report.add_changed_files(files);
         let sources = add_catalog_report(landscapes.swap_remove(0), &mut report)?;
-        Ok(CheckResult { report, sources, now, supplies_stored_objects })
+        Ok(CheckResult { report, sources, now, has_only_dependencies })
     }
 
     /// Runs without warnings, and returns a result that fails. The change may repair an export that

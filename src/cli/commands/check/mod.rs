@@ -108,7 +108,7 @@ fn require_objects(result: &CheckResult, args: &CheckArgs) -> CliResult<()> {
     let summary = &result.report.summary;
     let has_no_objects = summary.gaps().iter().any(|gap| gap.kind == CoverageGap::NoObjects);
     let has_result = summary.exit_code() != 0 || summary.changed_objects > 0;
-    if !has_no_objects || has_result || result.supplies_stored_objects {
+    if !has_no_objects || has_result || result.has_only_dependencies {
         return Ok(());
     }
     let scope = match &args.input.landscapes.landscape {

@@ -47,7 +47,7 @@ fn special_ignore_files_are_refused() {
         assert_refused(&dir, file, &listing);
         assert_refused(&dir, file, &["lint", "lint garden", "diff garden garden", "uses"]);
     }
-    for file in [".gitattributes", "garden/.helmignore", ".sourceignore"] {
+    for file in [".gitattributes", ".git/info/attributes", "garden/.helmignore", ".sourceignore"] {
         assert_refused(&dir, file, &listing);
     }
 }
