@@ -22,7 +22,9 @@ use crate::host::memory;
 use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
 use crate::input::flags::InputArgs;
 use crate::input::patches;
-use crate::input::repository::{Confinement, SkippedFiles, walk_directory};
+use crate::input::repository::{
+    Confinement, SkippedFiles, find_skipped_tracked_files, walk_directory,
+};
 use crate::input::values;
 
 /// A path that could not be read.
@@ -398,7 +400,7 @@ impl<'a> FileSearch<'a> {
         for error in &listing.errors {
             self.failures.push(convert_search_error(error, absolute, display_path));
         }
-        let mut paths = listing.find_skipped_tracked_files(absolute);
+        let mut paths = find_skipped_tracked_files(&listing, absolute);
         paths.retain(|path| !matches_patterns(self.exclude, path));
         paths.extend(listing.paths);
         paths.retain(|path| (self.is_wanted)(absolute, path));

@@ -8,7 +8,9 @@ use crate::base::threads::lock;
 use crate::input::repository::git::{Commit, GitError, Repository};
 use crate::input::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
 use crate::input::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
-use crate::input::repository::{Origin, is_within, join_path, split_path};
+use crate::input::repository::{
+    Origin, find_skipped_tracked_files, is_within, join_path, split_path,
+};
 
 const SYMLINK_MODE: &str = "120000";
 const SUBMODULE_MODE: &str = "160000";
@@ -65,7 +67,7 @@ impl FileTree {
     ) -> Result<Self, UnsafeIgnoreFile> {
         let mut builder = TreeBuilder::new(&Repository::at(root), max_file_size);
         let listing = walk_directory(root, SkippedFiles::Ignored, |_| true)?;
-        for file in listing.paths.iter().chain(&listing.find_skipped_tracked_files(root)) {
+        for file in listing.paths.iter().chain(&find_skipped_tracked_files(&listing, root)) {
             if let Some(path) = builder.tree.relative_path(file).filter(|path| !path.is_empty()) {
                 builder.add_from_disk(&path, None);
             }

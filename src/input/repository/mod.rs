@@ -9,6 +9,7 @@ mod git;
 mod listing;
 mod origin;
 mod settings;
+mod tracked;
 mod tree;
 mod walk;
 
@@ -16,6 +17,7 @@ pub(crate) use base::{NewerCommits, find_base};
 pub(crate) use confinement::Confinement;
 pub(crate) use git::{Commit, Repository, ref_names};
 pub(crate) use origin::{Origin, normalize_url};
+pub(crate) use tracked::find_skipped_tracked_files;
 pub(crate) use tree::{FileTree, SkipReason};
 pub(crate) use walk::{SkippedFiles, walk_directory};
 

@@ -1,6 +1,5 @@
 //! Walks a directory without the files that git ignores, and refuses ignore files that are unsafe to read.
 
-use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use std::{fmt, fs};
@@ -9,9 +8,7 @@ use ignore::{DirEntry, Walk, WalkBuilder};
 
 use crate::host::CliError;
 use crate::host::disk::reject_special_file;
-use crate::host::paths::find_checkout_root;
-use crate::input::repository::git::list_tracked_files;
-use crate::input::repository::{Confinement, is_hidden};
+use crate::input::repository::Confinement;
 
 /// The files that git, Helm or Flux reads as settings.
 const TOOL_SETTINGS: [&str; 4] = [".gitattributes", ".gitmodules", ".helmignore", ".sourceignore"];
@@ -50,7 +47,7 @@ pub(crate) enum SkippedFiles {
 pub(crate) struct DirectoryListing {
     /// The files, links and directories, starting with the root.
     pub paths: Vec<PathBuf>,
-    directories: Vec<PathBuf>,
+    pub(super) directories: Vec<PathBuf>,
     pub errors: Vec<ignore::Error>,
 }
 
@@ -69,31 +66,6 @@ impl DirectoryListing {
             }
         }
         listing
-    }
-
-    /// Returns the tracked files that the walk of `root` skipped, unless they are hidden. git does not
-    /// apply its ignore rules to those. It is only run in a checkout in which something was skipped.
-    pub(crate) fn find_skipped_tracked_files(&self, root: &Path) -> Vec<PathBuf> {
-        let visited: HashSet<&PathBuf> = self.paths.iter().collect();
-        let was_skipped = |child: fs::DirEntry| {
-            !is_hidden(&child.file_name().to_string_lossy()) && !visited.contains(&child.path())
-        };
-        let mut checkouts = BTreeSet::new();
-        for directory in &self.directories {
-            if directory.read_dir().into_iter().flatten().flatten().any(was_skipped)
-                && let Some(checkout) = find_checkout_root(directory)
-            {
-                checkouts.insert(if checkout.starts_with(root) { checkout } else { root });
-            }
-        }
-        let mut files = Vec::new();
-        for checkout in checkouts {
-            let mut names = list_tracked_files(checkout, checkout != root);
-            names.retain(|name| !is_hidden(name));
-            files.extend(names.iter().map(|name| checkout.join(name)));
-        }
-        files.retain(|file| !visited.contains(file) && file.symlink_metadata().is_ok());
-        files
     }
 }
 
