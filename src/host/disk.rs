@@ -6,11 +6,12 @@
 use std::ffi::OsStr;
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use tempfile::NamedTempFile;
 
 use super::lock::EditLock;
+use super::paths::symlink_chain;
 use super::signals::with_signals_deferred;
 
 pub(crate) const PERMISSION_DENIED: &str = "permission denied for the current user";
@@ -138,7 +139,7 @@ fn open_inherited_stream(path: &Path) -> io::Result<Option<File>> {
             return Ok(Some(stream));
         }
     }
-    let is_descriptor = |link: PathBuf| {
+    let is_descriptor = |link: std::path::PathBuf| {
         let dir = link.parent().and_then(|dir| dir.canonicalize().ok());
         dir.is_some_and(|dir| {
             dir.ends_with("fd") && (dir.starts_with("/proc") || dir.starts_with("/dev/fd"))
@@ -153,15 +154,6 @@ fn open_inherited_stream(path: &Path) -> io::Result<Option<File>> {
 #[cfg(not(unix))]
 fn open_inherited_stream(_: &Path) -> io::Result<Option<File>> {
     Ok(None)
-}
-
-/// The maximum length of a symlink chain, as on Linux.
-const MAX_SYMLINKS: usize = 40;
-
-/// Yields `path`, followed by each target in its chain of symlinks.
-pub(super) fn symlink_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
-    let follow = |link: &PathBuf| Some(link.with_file_name(fs::read_link(link).ok()?));
-    std::iter::successors(Some(path.to_path_buf()), follow).take(MAX_SYMLINKS + 1)
 }
 
 /// Overwrites a file that cannot be replaced. Restores the contents on error, but is not safe

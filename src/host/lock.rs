@@ -66,7 +66,7 @@ impl EditLock {
 /// Returns the deepest real directory that contains the targets of all `files`.
 #[cfg(unix)]
 fn find_common_directory(files: &[impl AsRef<Path>]) -> Option<std::path::PathBuf> {
-    let targets = files.iter().filter_map(|file| super::disk::symlink_chain(file.as_ref()).last());
+    let targets = files.iter().filter_map(|file| super::paths::symlink_chain(file.as_ref()).last());
     let mut directories = targets.filter_map(|target| target.parent()?.canonicalize().ok());
     let mut common = directories.next()?;
     for directory in directories {

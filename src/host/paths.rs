@@ -68,6 +68,15 @@ fn is_link_in_checkout(link: &Path, cwd: &Path) -> bool {
         .is_none_or(|parent| parent.starts_with(root))
 }
 
+/// The maximum length of a symlink chain, as on Linux.
+const MAX_SYMLINKS: usize = 40;
+
+/// Yields `path`, followed by each target in its chain of symlinks.
+pub(super) fn symlink_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
+    let follow = |link: &PathBuf| Some(link.with_file_name(link.read_link().ok()?));
+    std::iter::successors(Some(path.to_path_buf()), follow).take(MAX_SYMLINKS + 1)
+}
+
 /// Whether a file holds the view settings that the macOS Finder writes into any directory.
 pub(crate) fn is_finder_metadata(path: &str) -> bool {
     path.rsplit('/').next() == Some(".DS_Store")
