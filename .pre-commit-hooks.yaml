@@ -4,7 +4,7 @@
   description: Validate Gardener CloudProfiles, NamespacedCloudProfiles and Shoots.
   entry: cpcap lint --skip-unrelated
   language: rust
-  files: '(\.(ya?ml|json|tpl)|(^|/)Kustomization)$'
+  files: '(\.(ya?ml|json|tpl|tmpl|template|envsubst|gotmpl|j2|jinja|tftpl)|(^|/)Kustomization)$'
   types: [text]
   # Objects refer to each other, so one process must see all files.
   require_serial: true
@@ -15,7 +15,7 @@
   description: Apply safe fixes to Gardener manifests and report the remaining findings.
   entry: cpcap lint --skip-unrelated --fix
   language: rust
-  files: '(\.(ya?ml|json|tpl)|(^|/)Kustomization)$'
+  files: '(\.(ya?ml|json|tpl|tmpl|template|envsubst|gotmpl|j2|jinja|tftpl)|(^|/)Kustomization)$'
   types: [text]
   require_serial: true
   verbose: true

@@ -19,7 +19,7 @@ pub(crate) struct InputArgs {
     /// File name to report for stdin.
     #[arg(long, value_name = "NAME", default_value = STDIN, help_heading = "Input")]
     pub stdin_filename: String,
-    /// Also read hidden and git-ignored files.
+    /// Also read git-ignored files.
     #[arg(long, help_heading = "Input")]
     pub no_ignore: bool,
     /// Reject files larger than SIZE.
@@ -87,8 +87,8 @@ pub(crate) struct LandscapeArgs {
     pub landscape: Option<String>,
     /// Run Kustomize, and follow Flux and Argo CD.
     ///
-    /// You do not need this option if .cpcap.yaml defines `landscapes`. For other tools, use
-    /// `check --rendered`.
+    /// Without this option, cpcap renders only the sources that the answer needs. For other tools,
+    /// use `check --rendered`.
     #[arg(long, help_heading = "Input")]
     pub render: bool,
     /// Let Kustomize download remote bases.
@@ -114,7 +114,7 @@ pub(crate) struct ConfigFileArgs {
     /// Defaults to the nearest .cpcap.yaml in the current directory or its parents.
     #[arg(long, value_name = "FILE", conflicts_with = "no_config", help_heading = "Input")]
     pub config: Option<PathBuf>,
-    /// Ignore the configuration file.
+    /// Ignore the configuration file and the rest of the repository.
     #[arg(long, help_heading = "Input")]
     pub no_config: bool,
 }

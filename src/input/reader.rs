@@ -11,7 +11,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource};
 use crate::base::source::Sources;
-use crate::host::paths::identify_path;
+use crate::host::paths::{find_checkout_root, identify_path, normalize_path};
 use crate::host::{CliResult, Io};
 use crate::input::exports::ExportPlan;
 use crate::input::flags::InputArgs;
@@ -33,8 +33,8 @@ pub(crate) struct InputReader<'a> {
     warned: Rc<RefCell<HashSet<String>>>,
     /// Names the sources that the result depends on, and that were not rendered.
     unrendered: Rc<RefCell<Vec<String>>>,
-    /// Whether the input has Kustomize patches, so that it is read as with `--render`.
-    builds_patches: bool,
+    /// Whether the input is more than plain manifests, so that it is read as with `--render`.
+    is_discovering: bool,
 }
 
 impl<'a> InputReader<'a> {
@@ -57,7 +57,7 @@ impl<'a> InputReader<'a> {
             exclude,
             warned: Rc::default(),
             unrendered: Rc::default(),
-            builds_patches: false,
+            is_discovering: false,
         })
     }
 
@@ -89,12 +89,36 @@ impl<'a> InputReader<'a> {
 
     /// Whether it renders the sources that it finds, if no landscapes are configured.
     pub(crate) fn finds_sources(&self) -> bool {
-        self.options.landscapes.render || self.builds_patches
+        self.options.landscapes.render || self.is_discovering
+    }
+
+    /// Whether it finds the sources although no flag asks for that, and so renders only what it must.
+    pub(crate) fn discovers_on_demand(&self) -> bool {
+        self.is_discovering && !self.options.landscapes.is_requested()
     }
 
     /// Returns a reader that acts as with `--render`.
-    pub(crate) fn building_patches(&self) -> Self {
-        Self { builds_patches: true, unrendered: Rc::default(), ..self.clone() }
+    pub(crate) fn discovering(&self) -> Self {
+        Self { is_discovering: true, ..self.clone() }
+    }
+
+    /// Returns the directory of the settings if they apply to `cwd`, and otherwise `cwd`.
+    pub(crate) fn find_start(&self, cwd: &Path) -> PathBuf {
+        let directory = self.config().map(|config| normalize_path(&config.dir));
+        let applies = |path: &PathBuf| !self.landscapes().is_empty() || cwd.starts_with(path);
+        directory.filter(applies).unwrap_or_else(|| cwd.to_owned())
+    }
+
+    /// Returns the root of the git work tree, or else the directory of settings that list landscapes.
+    pub(crate) fn find_repository(&self, cwd: &Path) -> Option<PathBuf> {
+        if self.options.file.no_config {
+            return None;
+        }
+        let start = self.find_start(cwd);
+        match find_checkout_root(&start) {
+            Some(root) => Some(root.to_owned()),
+            None => (!self.landscapes().is_empty()).then_some(start),
+        }
     }
 
     /// Whether a landscape has a chart, a kustomization or a deployer.
@@ -255,15 +279,20 @@ impl<'a> InputReader<'a> {
         Ok(gates)
     }
 
-    /// Records that a source which the result depends on was not rendered. That fails the command,
-    /// except in a git hook, which gets every staged file and may run without renderers.
-    pub(crate) fn report_unrendered(&self, message: &str, io: &mut Io<'_>) {
-        if self.options.skip_unrelated {
-            return self.warn_once(message, io);
-        }
+    /// Records that a source which the result depends on was not rendered. That fails the command.
+    pub(crate) fn report_unrendered(&self, message: &str) {
         let mut messages = self.unrendered.borrow_mut();
         if !messages.iter().any(|known| known == message) {
             messages.push(message.to_owned());
+        }
+    }
+
+    /// The same for a source that this machine cannot render. A git hook may run without renderers.
+    pub(crate) fn report_missing_renderer(&self, message: &str, io: &mut Io<'_>) {
+        if self.options.skip_unrelated {
+            self.warn_once(message, io);
+        } else {
+            self.report_unrendered(message);
         }
     }
 

@@ -9,6 +9,7 @@ mod protection;
 mod refusals;
 mod resolution;
 mod review;
+mod scope;
 pub(super) mod verifier;
 
 use std::collections::BTreeMap;
@@ -207,6 +208,7 @@ impl EditInputArgs {
             with: &self.context.with,
             gates: Some(&self.gates),
             apply: self.apply,
+            needs_users: true,
             provider: Some(&self.provider),
             ..InputRequest::new(&self.input, paths)
         }
@@ -277,6 +279,7 @@ impl EditCommand {
             if self.is_preview() {
                 edits.warnings.clear();
             }
+            self.block_unseen_effects(loaded, edits);
             let reviewed = self.review(loaded, edits, io);
             CliResult::Ok(std::cmp::max_by_key(planned, reviewed, |exit| exit.code()))
         };
@@ -372,7 +375,7 @@ impl EditCommand {
             let names = files.map(|file| loaded.sources.get(*file).name());
             *outcome = EditOutcome::Written(names.map(str::to_owned).collect());
             if !self.display.quiet {
-                print_summary(&resolved, io);
+                print_summary(&resolved, plans, io);
             }
         }
         print_warnings(plans, &resolved.warnings, io);
@@ -480,9 +483,9 @@ impl EditCommand {
     }
 }
 
-fn print_summary(edits: &FileEdits, io: &mut Io<'_>) {
+fn print_summary(edits: &FileEdits, plans: &[LandscapeEdits<'_>], io: &mut Io<'_>) {
     for description in &edits.descriptions {
-        io.complain(description);
+        io.complain(&scope::name_landscapes(description, plans));
     }
     if !edits.verified.is_empty() {
         let plural = if edits.verified.len() == 1 { "" } else { "s" };

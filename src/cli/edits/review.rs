@@ -245,5 +245,8 @@ fn describe_obstacle(obstacle: EditObstacle) -> &'static str {
         EditObstacle::BreaksMaintenance => {
             "help: this edit breaks maintenance, so --write requires --force"
         }
+        EditObstacle::UnreadInput => {
+            "help: this edit may harm a Shoot that was not read, so --write requires --force"
+        }
     }
 }

@@ -16,7 +16,9 @@ use crate::base::source::Source;
 use crate::base::yaml::may_be_template;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::inputs::has_manifest_extension;
-use crate::input::landscapes::{CHART_FILE, DeployerKind, find_syntax_error, parse_documents};
+use crate::input::landscapes::{
+    CHART_FILE, DeployerKind, find_syntax_error, has_only_objects, parse_documents,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum FileContent {
@@ -191,6 +193,7 @@ fn is_other_text(source: &Source) -> bool {
     path.extension().is_some()
         && !has_manifest_extension(path)
         && may_have_objects(text)
+        && !has_only_objects(text)
         && (may_be_template(text) || find_syntax_error(text).is_some())
 }
 

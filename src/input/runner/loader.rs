@@ -2,12 +2,11 @@
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use super::arguments::{review_named_files, skip_templates};
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
-use super::unapplied::{
-    describe_context_patches, describe_failed_build, describe_unapplied_patches, has_flux_patches,
-};
+use super::unapplied::{describe_context_patches, describe_unapplied_patches};
 use super::unlisted_input::separate_unlisted;
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::embedded::synchronized::add_synchronized_entries;
@@ -90,58 +89,30 @@ impl<'a> Loader<'a> {
 
     /// Loads the files that the request names, or the landscapes that they belong to.
     pub(super) fn load(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
-        let mut landscapes = self.read_manifests(io)?;
-        let mut unapplied = describe_unapplied_patches(&landscapes, &self.request, io);
-        if let Some(loader) = self.building_patches(io)
-            && (unapplied.is_some() || has_flux_patches(&landscapes[0]))
-        {
-            match loader.read_manifests(io) {
-                Ok(built) => {
-                    let unapplied = describe_unapplied_patches(&built, &self.request, io);
-                    return loader.finish(built, unapplied, io);
-                }
-                // The files still have their own findings.
-                Err(error) => unapplied = Some(describe_failed_build(&error)),
-            }
-        }
-        if self.request.options.skip_unrelated {
-            skip_templates(&mut landscapes, io);
-        }
-        self.finish(landscapes, unapplied, io)
-    }
-
-    fn read_manifests(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
         let mut landscapes = self.read_paths(io)?;
         if let [only] = &mut landscapes[..] {
             self.render_old(only, self.request.old, io)?;
         }
-        Ok(landscapes)
-    }
-
-    /// `unapplied` describes the patches that the manifests lack.
-    fn finish(
-        &self,
-        landscapes: Vec<LoadedInputs<'a>>,
-        unapplied: Option<String>,
-        io: &mut Io<'_>,
-    ) -> CliResult<Vec<LoadedInputs<'a>>> {
-        if let Some(message) = unapplied {
-            self.reader.report_unrendered(&message, io);
+        if let Some(message) = describe_unapplied_patches(&landscapes, &self.request, io) {
+            self.reader.report_unrendered(&message);
+        }
+        if self.request.options.skip_unrelated {
+            skip_templates(&mut landscapes, io);
         }
         self.complete(landscapes, io)
     }
 
     /// Returns a loader that reads the input again, as with `--render`. There is none if this one
-    /// renders already, if a pipe has been consumed, or in a git hook, which has to be quick.
-    pub(crate) fn building_patches(&self, io: &Io<'_>) -> Option<Self> {
+    /// renders already, or if a pipe has been consumed.
+    pub(crate) fn discovering(&self, io: &Io<'_>) -> Option<Self> {
         let request = &self.request;
         let arguments = [request.paths, request.with, request.old, request.profiles];
         let has_pipe = request.names_stdin()
             || arguments.into_iter().flatten().any(|path| is_pipe(&io.cwd.join(path)));
-        if self.reader.renders() || has_pipe || request.options.skip_unrelated {
+        if self.reader.renders() || has_pipe {
             return None;
         }
-        Some(Self { reader: self.reader.building_patches(), ..self.clone() })
+        Some(Self { reader: self.reader.discovering(), ..self.clone() })
     }
 
     /// Loads a folder for the language server, which reports each error and carries on.
@@ -253,7 +224,7 @@ impl<'a> Loader<'a> {
         });
         let mut landscapes = self.complete(landscapes.collect(), io)?;
         if let Some(message) = describe_context_patches(&landscapes, &self.request, io) {
-            self.reader.report_unrendered(&message, io);
+            self.reader.report_unrendered(&message);
             self.add_unrendered(&mut landscapes);
         }
         Ok(landscapes)
@@ -405,6 +376,7 @@ impl<'a> Loader<'a> {
             catalog_audit: None,
             unlisted: None,
             is_partial: false,
+            other_landscapes: Arc::default(),
             is_from_named_files: false,
             has_render_messages: false,
             is_limited: false,

@@ -3,10 +3,12 @@
 
 mod arguments;
 mod catalogs;
+mod copies;
 mod examples;
 mod loader;
 mod named_files;
 mod paths;
+mod repository;
 mod revisions;
 mod sections;
 mod stored;
@@ -15,7 +17,7 @@ mod unlisted;
 mod unlisted_input;
 mod unread;
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -25,7 +27,7 @@ use crate::analysis::probes::list_renderer_inputs;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::progress::Step;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::{FileId, GapEffect, Sources};
 use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
 use crate::input::inputs::{UnreadablePath, filter_stored};
@@ -69,6 +71,8 @@ pub(crate) struct InputRequest<'a> {
     pub subject: CommandSubject,
     /// Whether stored Shoots affect the result.
     pub needs_shoots: bool,
+    /// Whether the result depends on all Shoots and projects of the repository that use a profile.
+    pub needs_users: bool,
     /// Whether to read a fragment, or a profile with the field names of GEP-33.
     pub reads_examples: bool,
     /// Whether the command reads standard input through arguments other than these.
@@ -112,6 +116,7 @@ impl<'a> InputRequest<'a> {
             apply: ApplyModeArgs::default(),
             subject: CommandSubject::Manifests,
             needs_shoots: true,
+            needs_users: false,
             reads_examples: false,
             reads_stdin: false,
             validates_files: false,
@@ -168,6 +173,8 @@ pub(crate) struct LoadedInputs<'a> {
     coverage: Option<ShootCounts>,
     /// Whether the arguments name only some of the manifests in the working directory.
     pub is_partial: bool,
+    /// For each manifest of the landscapes that are not selected, the name of one of them.
+    pub other_landscapes: Arc<HashMap<FileId, String>>,
     /// Whether the landscape was loaded because it uses a file argument.
     is_from_named_files: bool,
     /// Whether a message has named the files that were not rendered.
@@ -225,8 +232,11 @@ impl LoadedInputs<'_> {
                 loaded.context.push(*input);
             }
         }
-        if request.validates_files {
+        if request.validates_files || request.needs_users {
             loaded.sources.gaps.clone_from(&manifests.gaps);
+        }
+        if request.needs_users {
+            loaded.sources.gaps.retain(|gap| gap.effect != GapEffect::Note);
         }
         loaded
     }

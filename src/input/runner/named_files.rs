@@ -2,7 +2,6 @@
 
 use super::arguments::{are_values_files, may_have_objects};
 use super::stored::find_unscoped_flag;
-use super::unapplied::find_patch;
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::messages::suggestion::suggest_landscapes;
 use crate::analysis::probes::probe_inputs;
@@ -31,6 +30,7 @@ pub(super) fn add_own_landscapes<'a>(
         context: &plain.context,
         role,
         is_compared: !plain.old.is_empty(),
+        are_validated: request.validates_files && request.rules.is_some(),
         resolves_shoots: is_about_shoots,
         needs_users: role == PathRole::NewRevision || request.needs_shoots && !is_about_shoots,
         must_render: role == PathRole::Arguments && are_values_files(plain),
@@ -40,6 +40,7 @@ pub(super) fn add_own_landscapes<'a>(
     plain.has_render_messages |= selection.has_messages;
     select_named_landscape(&mut selection, request);
     if selection.landscapes.is_empty() {
+        plain.context.retain(|input| !selection.replaced.contains(&input.file));
         return Ok(None);
     }
     if selection.landscapes.len() > 1
@@ -48,21 +49,10 @@ pub(super) fn add_own_landscapes<'a>(
     {
         let names: Vec<&str> =
             selection.landscapes.iter().filter_map(LandscapeManifests::name).collect();
-        let message = format!(
+        plain.reader.report_unrendered(&format!(
             "the files were read without their landscapes, because {obstacle} applies to only one; {}",
             suggest_landscapes(&names)
-        );
-        // A complete manifest can be validated or compared as it is written. A patch cannot, and
-        // neither can a Shoot whose profile needs its patches.
-        let is_about_text = request.validates_files || role.is_revision();
-        if is_about_text
-            && plain.context.iter().all(|input| !selection.replaced.contains(&input.file))
-            && find_patch(&plain.primary, &plain.sources, &|_| true).is_none()
-        {
-            io.complain(&format!("note: {message}"));
-        } else {
-            plain.reader.report_unrendered(&message, io);
-        }
+        ));
         plain.has_render_messages = true;
         return Ok(None);
     }

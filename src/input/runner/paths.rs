@@ -1,7 +1,7 @@
 //! Turns the arguments, `--profile` and `--with` into the manifests of each landscape.
 //!
-//! Directories and the flags for rendering select whole landscapes. Other paths are read as they
-//! are, and then replaced with what the landscapes render from them.
+//! Directories and the flags for rendering select whole configured landscapes. Other paths are read as
+//! they are, and then replaced with what they become in the repository.
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -13,14 +13,13 @@ use super::unread::mark_chart_templates;
 use super::{LoadedInputs, Loader};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::analysis::probes::probe_inputs;
 use crate::base::source::Sources;
 use crate::host::paths::identify_path;
 use crate::host::{CliResult, Io};
 use crate::input::inputs::search_directories;
 use crate::input::landscapes::{
-    LandscapeManifests, LandscapeSelection, PathRole, list_missing_profiles, object_identities,
-    select_landscapes, warn_about_unread_templates,
+    LandscapeManifests, LandscapeQuery, LandscapeSelection, PathRole, object_identities,
+    select_landscapes,
 };
 use crate::input::patches::find_kustomization;
 use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
@@ -48,15 +47,14 @@ impl<'a> Loader<'a> {
         if is_default && !self.reader.exports().is_empty() {
             loaded.failures.retain(|failure| failure.path != ".");
         }
-        let role = if io.are_directories(&paths) {
-            PathRole::UnlistedDirectories
-        } else {
-            PathRole::Arguments
-        };
-        let rendered = add_own_landscapes(&mut loaded, role, request, io)?;
-        // Otherwise the absence of findings would suggest that no stored object has drifted.
-        if rendered.is_none() && request.validates_files && !self.reader.exports().is_empty() {
-            warn_about_unread_templates(&self.reader, &paths, io);
+        let mut rendered = self.consult_repository(&mut loaded, (&paths, &with), io)?;
+        if rendered.is_none() && !loaded.has_render_messages {
+            let role = if io.are_directories(&paths) {
+                PathRole::UnlistedDirectories
+            } else {
+                PathRole::Arguments
+            };
+            rendered = add_own_landscapes(&mut loaded, role, request, io)?;
         }
         let landscapes = rendered.unwrap_or_else(|| vec![loaded]);
         let inputs: Vec<InputFile> = landscapes.iter().flat_map(LoadedInputs::all).collect();
@@ -64,7 +62,7 @@ impl<'a> Loader<'a> {
         Ok(landscapes)
     }
 
-    /// Renders the whole landscapes that the request refers to, if any.
+    /// Renders the whole configured landscapes that the request refers to, if any.
     pub(crate) fn read_landscapes(
         &self,
         io: &mut Io<'_>,
@@ -79,56 +77,27 @@ impl<'a> Loader<'a> {
             paths.extend(files);
             ProfileSelection::by_name(names)
         };
-        let rendered = match self.render_with_context(&paths, &with, io) {
-            Some(rendered) => Some(rendered),
-            None => select_landscapes(&self.reader, &paths, &[], Sources::default(), io)?,
-        };
+        let flags = &self.request.options.landscapes;
+        let is_whole = flags.is_requested() || paths.iter().all(|path| io.cwd.join(path).is_dir());
+        let Some(config) = self.reader.config().filter(|_| is_whole) else { return Ok(None) };
+        if self.reader.landscapes().is_empty() {
+            return Ok(None);
+        }
+        let mut absolute: Vec<PathBuf> =
+            paths.iter().map(|path| identify_path(&io.cwd, path)).collect();
+        if paths.is_empty() {
+            let root = self.reader.find_repository(&io.cwd).unwrap_or_else(|| config.dir.clone());
+            absolute.push(if flags.landscape.is_some() { root } else { io.cwd.clone() });
+        }
+        let needs_users = self.request.needs_users;
+        let query = LandscapeQuery { paths: &absolute, needs_users, ..LandscapeQuery::default() };
+        let rendered = select_landscapes(&self.reader, query, Sources::default(), io)?;
         let Some(mut rendered) = rendered else { return Ok(None) };
-        if self.request.rules.is_some() {
-            probe_inputs(&mut rendered.sources);
-        }
-        let mut shared =
-            self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
-        self.read_unlisted(rendered.unlisted, &mut shared, io);
-        let landscapes = rendered
-            .landscapes
-            .iter()
-            .map(|manifests| shared.with_landscape(manifests, &rendered.selected, &self.request));
-        Ok(Some(landscapes.collect()))
-    }
-
-    /// With `--render`, builds the overlays in `with` as if they were arguments. Returns `None` if
-    /// they do not define each object once, so that only the arguments decide what is rendered.
-    fn render_with_context(
-        &self,
-        paths: &[PathBuf],
-        with: &[PathBuf],
-        io: &mut Io<'_>,
-    ) -> Option<LandscapeSelection> {
-        if !self.reader.finds_sources() || !self.reader.landscapes().is_empty() {
-            return None;
-        }
-        let overlays: Vec<PathBuf> =
-            with.iter().filter_map(|path| self.find_overlays(path, io)).collect();
-        if overlays.is_empty() {
-            return None;
-        }
-        let rendered =
-            select_landscapes(&self.reader, paths, &overlays, Sources::default(), io).ok()??;
-        let landscape = find_unambiguous(&rendered)?;
-        // Without a directory among the arguments, the current one may render what is still missing.
-        if !paths.is_empty() && !paths.iter().any(|path| io.cwd.join(path).is_dir()) {
-            let mut sources = rendered.sources.clone();
-            let (named, _) =
-                self.reader.read(&list_regular_files(paths, &io.cwd), &mut sources, io);
-            let (mut known, _) =
-                self.reader.read_context(&list_regular_files(with, &io.cwd), &mut sources, io);
-            known.extend(&landscape.new);
-            if !list_missing_profiles(&named, &known, &sources).is_empty() {
-                return None;
-            }
-        }
-        Some(rendered)
+        paths.retain(|path| rendered.other_paths.contains(&identify_path(&io.cwd, path)));
+        let sources = std::mem::take(&mut rendered.sources);
+        let shared = self.read_files((&paths, &with), selection, sources, io);
+        rendered.sources = shared.sources.clone();
+        Ok(Some(self.add_landscapes(shared, rendered, io)))
     }
 
     /// Replaces the files of the overlays in `paths` with their output, if that defines each object once.
@@ -139,16 +108,16 @@ impl<'a> Loader<'a> {
         sources: &mut Sources,
         io: &mut Io<'_>,
     ) {
-        if find_patch(context, sources, &|_| true).is_none() {
+        if paths.is_empty() || find_patch(context, sources, &|_| true).is_none() {
             return;
         }
         let overlays: Vec<PathBuf> =
             paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
-        let reader = self.reader.without_landscapes().building_patches();
+        let reader = self.reader.without_landscapes().discovering();
+        let query = LandscapeQuery { paths: &overlays, ..LandscapeQuery::default() };
         // If this fails, the patches are reported wherever the result depends on them.
         if !overlays.is_empty()
-            && let Ok(Some(rendered)) =
-                select_landscapes(&reader, &overlays, &[], sources.clone(), io)
+            && let Ok(Some(rendered)) = select_landscapes(&reader, query, sources.clone(), io)
             && let Some(landscape) = find_unambiguous(&rendered)
         {
             let others = landscape.additional_context(context, &rendered.sources);
@@ -187,9 +156,4 @@ fn find_unambiguous(rendered: &LandscapeSelection) -> Option<&LandscapeManifests
 
 fn is_kustomization_file(path: &Path) -> bool {
     KUSTOMIZATION_FILE_NAMES.iter().any(|name| path.ends_with(name))
-}
-
-/// A pipe can be read only once.
-fn list_regular_files(paths: &[PathBuf], cwd: &Path) -> Vec<PathBuf> {
-    paths.iter().filter(|path| cwd.join(path).is_file()).cloned().collect()
 }

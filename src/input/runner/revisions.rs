@@ -14,7 +14,8 @@ use crate::host::paths::{identify_path, normalize_path};
 use crate::host::{CliError, CliResult, Io};
 use crate::input::inputs::UnreadablePath;
 use crate::input::landscapes::{
-    LandscapeManifests, PathRole, is_partial_object, parse_documents, select_landscapes,
+    LandscapeManifests, LandscapeQuery, PathRole, is_partial_object, parse_documents,
+    select_landscapes,
 };
 
 /// The two sides of `diff`, with the context.
@@ -22,6 +23,8 @@ pub(crate) struct ComparedPaths {
     pub revisions: RevisionManifests,
     /// Whether a side has been replaced with the output of a renderer.
     pub is_rendered: bool,
+    /// The absolute path of the compared file, if the revisions are those of the whole repository.
+    pub selected: Option<String>,
     /// The first side that cannot be read.
     pub failure: Option<UnreadablePath>,
 }
@@ -71,6 +74,21 @@ impl<'a> Loader<'a> {
             context,
             ..self.without_files(sources, Vec::new())
         };
+        if failure.is_none()
+            && let Some((mut revisions, path)) = self.compare_with_copy(&written, io)?
+        {
+            let compared = [&written.old[..], &written.primary].concat();
+            let compared = list_paths(&compared, &written.sources);
+            let mut context = written.context.clone();
+            context.retain(|input| !compared.contains(written.sources.get(input.file).path()));
+            revisions.read_context = Some((context, context_failures));
+            return Ok(ComparedPaths {
+                revisions,
+                is_rendered: true,
+                selected: Some(path),
+                failure,
+            });
+        }
         let rendered = match failure {
             Some(_) => None,
             None => self.render_sides(&written, old_paths, new_paths, io)?,
@@ -103,7 +121,7 @@ impl<'a> Loader<'a> {
             are_complete: self.reader.renders(),
             ..RevisionManifests::default()
         };
-        Ok(ComparedPaths { revisions, is_rendered, failure })
+        Ok(ComparedPaths { revisions, is_rendered, selected: None, failure })
     }
 
     fn render_sides(
@@ -172,17 +190,23 @@ impl<'a> Loader<'a> {
                 return Ok(landscapes.pop());
             }
         }
-        let reader = self.reader.without_landscapes();
-        let overlays: Vec<PathBuf> =
-            paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
-        if !self.reader.finds_sources() || overlays.is_empty() {
+        let has_patch = self.reader.landscapes().is_empty()
+            && find_patch(&side.primary, &side.sources, &|_| true).is_some();
+        if !side.reader.finds_sources() && !has_patch {
             return Ok(None);
         }
+        let overlays: Vec<PathBuf> =
+            paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
+        if overlays.is_empty() {
+            return Ok(None);
+        }
+        let reader = self.reader.without_landscapes().discovering();
+        let query = LandscapeQuery { paths: &overlays, ..LandscapeQuery::default() };
         // A source that does not render leaves the files as they are.
-        let rendered = match select_landscapes(&reader, &overlays, &[], side.sources.clone(), io) {
+        let rendered = match select_landscapes(&reader, query, side.sources.clone(), io) {
             Ok(rendered) => rendered,
             Err(error) => {
-                self.reader.report_unrendered(&error.to_string(), io);
+                self.reader.report_unrendered(&error.to_string());
                 side.has_render_messages = true;
                 None
             }

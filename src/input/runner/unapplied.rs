@@ -2,9 +2,7 @@
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::slice;
 
-use memchr::memmem;
 use serde_json::Value;
 
 use super::{InputRequest, LoadedInputs};
@@ -23,9 +21,6 @@ use crate::input::landscapes::{
     contains_gardener_objects, has_unreachable_base, list_missing_profiles, list_possible_users,
     parse_documents,
 };
-
-/// The API group of a Flux Kustomization, which can have patches of its own.
-const FLUX_GROUP: &str = "kustomize.toolkit.fluxcd.io/";
 
 /// Describes a kustomization that has objects only when it is rendered, or that patches them.
 pub(super) fn describe_unapplied_patches(
@@ -117,21 +112,6 @@ pub(super) fn find_patch<'s>(
                             && has_kind(file.text(), is_wanted)
                     })
         })
-    })
-}
-
-/// Whether a search has found a Flux Kustomization that patches Gardener objects. Those may come
-/// from another repository, so that is a reason to render, but not to fail.
-pub(super) fn has_flux_patches(loaded: &LoadedInputs<'_>) -> bool {
-    let finder = memmem::Finder::new(FLUX_GROUP);
-    let mut files = loaded.primary.iter().map(|input| loaded.sources.get(input.file));
-    // The search in the text only saves parsing the other files.
-    files.any(|source| {
-        source.was_searched()
-            && finder.find(source.text().as_bytes()).is_some()
-            && parse_documents(source.text())
-                .iter()
-                .any(|object| has_patch(slice::from_ref(&object["spec"]), &|_| true))
     })
 }
 

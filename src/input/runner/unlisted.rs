@@ -33,7 +33,7 @@ impl<'a> Loader<'a> {
         for file in files {
             let is_needed = self.validates_unlisted() && file.is_selected;
             if file.kind == Unlisted::Source && is_needed {
-                self.reader.report_unrendered(&file.message, io);
+                self.reader.report_unrendered(&file.message);
             } else {
                 self.reader.warn_once(&file.message, io);
             }

@@ -71,12 +71,13 @@ fn list_sources<'l>(loaded: &'l LoadedInputs<'_>) -> impl Iterator<Item = &'l So
     loaded.primary.iter().map(|input| loaded.sources.get(input.file))
 }
 
-/// `lint` has a finding for such a template.
+/// `lint` has a finding for such a template, and a search reports its chart.
 fn describe_chart(loaded: &LoadedInputs<'_>, request: &InputRequest<'_>) -> Option<String> {
     if request.validates_files || loaded.reader.config().is_some() || loaded.reader.renders() {
         return None;
     }
     let template = list_sources(loaded)
+        .filter(|source| source.search_root().is_none())
         .find(|source| source.is_chart_template && contains_gardener_objects(source.text()))?;
     Some(format!("{} is a template of a Helm chart; {CHART_HELP}", template.name()))
 }

@@ -9,6 +9,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::qualified_name;
 use crate::base::revisions::Revisions;
+use crate::base::source::Sources;
 use crate::compare::impact::AffectedPool;
 use crate::compare::plan::{ChangeState, Comparison};
 use crate::compare::verdict::{Assessment, Category, ItemContent, LandscapePolicy};
@@ -41,6 +42,8 @@ pub(crate) enum EditObstacle {
     /// The edit causes another error.
     NewError,
     BreaksMaintenance,
+    /// The edit can harm a Shoot or project in an input that was not read.
+    UnreadInput,
 }
 
 /// Owns what the result of [`EditedFiles::review`] borrows.
@@ -103,12 +106,23 @@ impl EditedFiles {
             Some(EditObstacle::Rejected)
         } else if causes_errors {
             Some(EditObstacle::NewError)
+        } else if depends_on_unread_input(&assessment, sources) {
+            Some(EditObstacle::UnreadInput)
         } else {
             let shoots = find_broken_maintenance(&assessment).unwrap_or_default();
             (!shoots.is_empty()).then_some(EditObstacle::BreaksMaintenance)
         };
         (assessment, obstacle)
     }
+}
+
+fn depends_on_unread_input(assessment: &Assessment<'_>, sources: &Sources) -> bool {
+    assessment.items.iter().any(|item| match &item.content {
+        ItemContent::Finding(finding) if item.category == Category::Unknown && item.fails => {
+            sources.gaps.iter().any(|gap| gap.file == finding.place.file)
+        }
+        _ => false,
+    })
 }
 
 /// Returns the reasons why the API server rejects the edited objects, including existing errors.

@@ -91,5 +91,6 @@ fn the_hook_skips_templates_only_if_charts_are_rendered() {
     let args = [&["lint", "--skip-unrelated"][..], &FILES.map(|(file, _)| file)].concat();
     assert_eq!(dir.run(&args).exit.code(), 0);
     dir.write(".cpcap.yaml", "");
-    assert_eq!(dir.run(&args).exit.code(), 1);
+    assert_eq!(dir.run(&args).exit.code(), dir.run(&["lint"]).exit.code());
+    assert!(dir.run(&args).stderr.contains("no landscape renders it"));
 }

@@ -127,17 +127,16 @@ fn an_overlay_without_settings_is_rendered() {
 fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
     let dir = copy_stages("overlays");
     dir.write("export.txt", std::fs::read(dir.path().join("base/profile.yaml")).unwrap());
-    // A shared file can be validated as it is written, but no other answer omits its patches.
-    for (command, expected) in [
-        ("maintain drafts/api.yaml --with .", 2),
-        ("resolve shoots/web.yaml --with . -f json", 2),
-        ("table base/profile.yaml -f json", 2),
-        ("lint shoots/web.yaml --old shoots/web.yaml --with base/profile.yaml", 2),
-        ("lint base/profile.yaml --stored export.txt", 0),
-        ("lint shoots/web.yaml --old shoots/web.yaml", 0),
+    for command in [
+        "maintain drafts/api.yaml --with .",
+        "resolve shoots/web.yaml --with . -f json",
+        "table base/profile.yaml -f json",
+        "lint shoots/web.yaml --old shoots/web.yaml --with base/profile.yaml",
+        "lint base/profile.yaml --stored export.txt",
+        "lint shoots/web.yaml --old shoots/web.yaml",
     ] {
         let (code, _, messages) = run(&dir, &format!("{command} {NOW}"));
-        assert_eq!(code, expected, "{command}: {messages}");
+        assert_eq!(code, 2, "{command}: {messages}");
         assert!(messages.contains("--landscape (dev, live)"), "{command}: {messages}");
         let (code, _, messages) = run(&dir, &format!("{command} --landscape live {NOW}"));
         assert!(code == 0 && !messages.contains("--landscape"), "{command}: {messages}");
@@ -204,16 +203,27 @@ fn a_hook_reads_a_date_in_a_base_as_kustomize_does() {
 
 #[test]
 #[ignore = "needs kustomize"]
-fn a_manifest_is_compared_with_its_copy_as_it_is_written() {
+fn a_base_is_compared_with_its_overlays_or_not_at_all() {
     let dir = copy_stages("overlays");
     dir.write("base/web.yaml", std::fs::read(dir.path().join("drafts/api.yaml")).unwrap());
     dir.write(
         "base/kustomization.yaml",
         "resources: [profile.yaml, web.yaml]\nlabels: [{pairs: {a: b}}]\n",
     );
-    for paths in ["drafts/api.yaml base/web.yaml --landscape live", "base/web.yaml base/web.yaml"] {
+    for paths in [
+        "drafts/api.yaml base/web.yaml --landscape live",
+        "base/web.yaml base/web.yaml --no-config",
+    ] {
         let (code, output, _) = run(&dir, &format!("diff {paths} {NOW}"));
         assert!(code == 0 && output.contains("No changes"), "{paths}: {output}");
+    }
+    for command in ["diff base/web.yaml base/web.yaml", "lint base/web.yaml --old drafts/api.yaml"]
+    {
+        let (code, _, messages) = run(&dir, &format!("{command} {NOW}"));
+        assert!(
+            code == 2 && messages.contains("without the changes of its overlays"),
+            "{messages}"
+        );
     }
 }
 

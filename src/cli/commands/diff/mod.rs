@@ -34,7 +34,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &[])
     };
     let mut loader = Loader::new(&request, io)?;
-    let DiffInputs { revisions, selected } = DiffInputs::load(args, &mut loader, io)?;
+    let DiffInputs { revisions, selected, .. } = DiffInputs::load(args, &mut loader, io)?;
     if matches!(args.format, DiffFormat::Json | DiffFormat::Html) {
         let names = revisions.landscapes.iter().map(LandscapeManifests::name);
         require_one_landscape(names, "this output format")?;

@@ -10,7 +10,7 @@ use crate::cli::commands::diff::args::DiffArgs;
 use crate::host::paths::{identify_path, normalize_path};
 use crate::host::{CliError, CliResult, Io};
 use crate::input::inputs::absolute_name;
-use crate::input::landscapes::{Workspace, is_overlay, list_possible_users};
+use crate::input::landscapes::{Workspace, has_hidden_input, is_overlay, list_possible_users};
 use crate::input::reader::InputReader;
 use crate::input::repository::{Commit, FileTree, Repository};
 use crate::input::runner::{ComparedPaths, Loader, RevisionManifests, describe_failed_build};
@@ -20,6 +20,8 @@ pub(super) struct DiffInputs {
     pub revisions: RevisionManifests,
     /// The files to compare. `None` means all.
     pub selected: Option<BTreeSet<FileId>>,
+    /// Whether a revision has more than the plain manifests that were read.
+    has_hidden_input: bool,
 }
 
 impl DiffInputs {
@@ -30,15 +32,15 @@ impl DiffInputs {
         io: &mut Io<'_>,
     ) -> CliResult<Self> {
         let inputs = Self::read(args, loader, io)?;
-        if inputs.has_unrendered_source()
-            && let Some(building) = loader.building_patches(io)
+        if (inputs.has_hidden_input || inputs.has_unrendered_source())
+            && let Some(building) = loader.discovering(io)
         {
             match Self::read(args, &building, io) {
                 Ok(built) => {
                     *loader = building;
                     return Ok(built);
                 }
-                Err(error) => loader.reader.report_unrendered(&describe_failed_build(&error), io),
+                Err(error) => loader.reader.report_unrendered(&describe_failed_build(&error)),
             }
         }
         Ok(inputs)
@@ -114,14 +116,25 @@ impl DiffInputs {
             for inputs in [&mut context.old, &mut context.new] {
                 *inputs = manifests.additional_context(inputs, &self.revisions.sources);
             }
+            let sides = [(&old, &manifests.old), (&new, &manifests.new)];
+            self.has_hidden_input = sides.into_iter().any(|(tree, inputs)| {
+                let read = inputs.iter().map(|input| self.revisions.sources.get(input.file));
+                has_hidden_input(tree, &read.collect::<Vec<_>>(), reader)
+            });
             self.revisions.landscapes = vec![manifests];
         }
         self.revisions.context = context;
-        for path in &selected {
+        self.select(selected.iter().map(|path| new.root.join(path)));
+        Ok(())
+    }
+
+    /// Limits the comparison to what the absolute `paths` are or feed.
+    fn select(&mut self, paths: impl IntoIterator<Item = PathBuf>) {
+        for path in paths {
             for landscape in &self.revisions.landscapes {
                 self.selected
                     .get_or_insert_default()
-                    .extend(landscape.files_in(&new.root.join(path), &self.revisions.sources));
+                    .extend(landscape.files_in(&path, &self.revisions.sources));
             }
         }
         if let Some(files) = self.selected.as_ref().filter(|files| !files.is_empty()) {
@@ -131,7 +144,6 @@ impl DiffInputs {
                     || landscape.old.iter().chain(&landscape.new).any(is_selected)
             });
         }
-        Ok(())
     }
 
     fn load_paths(
@@ -163,7 +175,7 @@ impl DiffInputs {
             self.revisions.landscapes = workspace.load_rendered(&[String::new()])?;
             return Ok(());
         }
-        let ComparedPaths { revisions, is_rendered, failure } =
+        let ComparedPaths { revisions, is_rendered, selected, failure } =
             loader.read_compared_paths(&paths[..1], &paths[1..], io)?;
         if let Some(failure) = failure {
             return Err(CliError::input(failure.to_string()));
@@ -177,6 +189,7 @@ impl DiffInputs {
             ));
         }
         self.revisions = revisions;
+        self.select(selected.map(PathBuf::from));
         if let Some([old, new]) = &trees
             && !is_rendered
         {

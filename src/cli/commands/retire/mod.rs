@@ -18,7 +18,6 @@ use crate::cli::shoots;
 use crate::compare::verdict::Assessment;
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
-use crate::input::landscapes::find_unevaluated_mentions;
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::input::values::{self, TimeArg};
 use crate::ops::editing::{EditTarget, list_edit_targets};
@@ -249,7 +248,6 @@ impl RetireRun<'_, '_> {
         }
         self.loaded.selection.warn_if_passed_over(plan.profile, self.paths, io);
         record_edit(args, plan, &report, edits);
-        guard_removal(args, plan, (self.paths, &io.cwd), self.loaded, edits)?;
         self.is_complete &= plan.unjudged.is_empty() && plan.is_editable;
         self.fails |= report.fails;
         Ok(())
@@ -323,41 +321,6 @@ fn parse_entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>,
         WhatArg::MachineType | WhatArg::Capability => EntryKind::MachineType,
     };
     values::parse_entry(kind, &args.names, "cpcap retire image NAME VERSION", cwd)
-}
-
-/// Blocks writing a removal if a searched directory mentions the entry in a file that was not evaluated.
-fn guard_removal(
-    args: &RetireArgs,
-    plan: &Retirement<'_>,
-    (paths, cwd): (&[PathBuf], &Path),
-    loaded: &LoadedInputs<'_>,
-    edits: &mut PendingEdits,
-) -> CliResult<()> {
-    let is_rendered = plan.profile.source.rendered_from().is_some()
-        || loaded.reader.finds_sources()
-        || !loaded.reader.landscapes().is_empty() && paths.is_empty();
-    if !args.edit.write || plan.removal.is_none() || is_rendered {
-        return Ok(());
-    }
-    let uses_cwd =
-        paths.is_empty() && args.profile.profiles.iter().all(|profile| !cwd.join(profile).exists());
-    let searched = paths
-        .iter()
-        .chain(&args.inputs.context.with)
-        .map(|path| cwd.join(path))
-        .chain(uses_cwd.then(|| cwd.to_owned()));
-    for directory in searched.filter(|path| path.is_dir()) {
-        for file in find_unevaluated_mentions(plan.entry.name, &directory, &loaded.reader)? {
-            edits.is_blocked = true;
-            edits.warn(format!(
-                "{} may still be in use: it appears in {}, which is hidden or was not rendered",
-                plan.entry.name,
-                file.trim_prefix(cwd).display()
-            ));
-            edits.add_detail("help: use --no-ignore or --render, or add the file to `exclude`");
-        }
-    }
-    Ok(())
 }
 
 fn record_edit(

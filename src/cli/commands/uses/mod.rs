@@ -35,6 +35,7 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         per_landscape: args.format == Default::default(),
         memory_factor: memory::INDEX_FACTOR,
         subject: CommandSubject::Profiles,
+        needs_users: true,
         notes_missing_export: args.format == Default::default() && io.are_directories(&args.paths),
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)

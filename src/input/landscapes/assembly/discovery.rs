@@ -21,9 +21,9 @@ use crate::input::landscapes::loading::placeholders::load_templates;
 use crate::input::landscapes::loading::roots::{DeployerRoot, find_roots};
 use crate::input::landscapes::loading::walk::DeployerWalk;
 use crate::input::landscapes::loading::withdrawn::find_withdrawn;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
+use crate::input::landscapes::rendering::kustomize::{Kustomization, is_plain_list};
 use crate::input::landscapes::unit_changes::undeployed_sources::find_undeployed_sources;
-use crate::input::repository::{is_within, split_path};
+use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// Marks a destination among the roots. No path starts with it.
 const DESTINATION: char = '/';
@@ -225,6 +225,13 @@ fn list_bases_of_others(
     files
 }
 
+/// Whether the output of a build is the manifests in its directory.
+fn only_lists_manifests(root: &Kustomization, tree: &FileTree) -> bool {
+    root.problems.is_empty()
+        && root.resources.iter().all(|path| is_manifest_name(path))
+        && root.fragments().all(|path| is_plain_list(&tree.read_lossy(path)))
+}
+
 fn discover_manifests(
     loader: &mut ManifestLoader<'_>,
     revision: Revision<'_>,
@@ -246,8 +253,16 @@ fn discover_manifests(
             })
         })
     };
+    let is_read_as_written = |directory: &str| {
+        loader.options.reads_plain_lists
+            && revisions.iter().zip(&inventories).all(|(other, inventory)| {
+                let root = inventory.kustomizations.get(directory);
+                root.is_none_or(|root| only_lists_manifests(root, other.tree))
+            })
+    };
     let is_built = |root: &&Kustomization| {
         !skipped.contains(&root.file)
+            && !is_read_as_written(root.directory())
             && (loader.options.allow_remote && root.has_remote_reference()
                 || has_objects(root.directory()))
     };

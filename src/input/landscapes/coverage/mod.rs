@@ -9,5 +9,4 @@ pub(super) mod reach;
 pub(super) mod review;
 mod scripts;
 pub(super) mod templates;
-pub(super) mod unread_templates;
 pub(super) mod unrendered_edits;

@@ -38,7 +38,9 @@ pub(crate) fn resolve_failures(
         }
         // A new landscape can also name a source that exists in neither revision.
         let is_misspelled = is_new && matches!(failure.error, RenderError::Missing(_));
-        if failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint) {
+        let is_fatal =
+            failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint);
+        if is_fatal && !loader.cache.selection.is_only_user(&failure) {
             return Err(describe_fatal(loader, failure, landscape, loader.head.label.as_ref()));
         }
         let problem = format!("is unchanged and was not rendered: {}", failure.error);

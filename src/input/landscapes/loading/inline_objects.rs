@@ -50,6 +50,7 @@ fn find_inline_files(loader: &mut ManifestLoader<'_>) -> InlineFiles {
         let inventory = loader.inventory(revision, "");
         for path in revision.tree.files_in("") {
             if (revision.is_head || loader.is_changed(path))
+                && loader.cache.selection.is_in_scope(path)
                 && !loader.is_excluded(path)
                 && let Some(form) = find_inline_form(revision.tree, &inventory, path)
             {

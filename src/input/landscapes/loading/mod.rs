@@ -14,6 +14,7 @@ pub(super) mod manifests;
 pub(super) mod naming;
 pub(super) mod overlaps;
 mod patch_errors;
+pub(crate) mod path_selection;
 pub(super) mod placeholders;
 pub(super) mod probe_monitor;
 pub(super) mod roots;

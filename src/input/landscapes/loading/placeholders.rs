@@ -165,7 +165,9 @@ pub(crate) fn load_templates(
     paths.retain(|path| !skipped.contains(*path) && is_plain_template(loader, path));
     let mut manifests: Vec<InputFile> =
         paths.into_iter().filter_map(|path| loader.read_or_skip(revision, path)).collect();
-    if loader.base.is_some() && loader.cache.probe.is_none() {
+    // A part of a configured landscape is not worth a search of all scripts.
+    let is_part = loader.cache.filter.is_some() && !loader.cache.is_discovering;
+    if !is_part && loader.cache.probe.is_none() {
         manifests.extend(load_here_documents(loader, revision, directory));
     }
     manifests

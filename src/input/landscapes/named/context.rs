@@ -4,7 +4,9 @@ use std::collections::{BTreeSet, HashSet};
 
 use super::needs::{Need, Needs};
 use super::{NamedLoader, NamedPart, Outline};
+use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::suggestion::suggest_landscapes;
+use crate::base::source::FileId;
 use crate::host::CliResult;
 use crate::input::landscapes::files::content::object_identities;
 use crate::input::landscapes::loading::job_filter::WantedObject;
@@ -19,7 +21,19 @@ impl NamedLoader<'_> {
         needs: &Needs,
     ) -> CliResult<()> {
         let unresolved = needs.list_unresolved(self.files);
-        if unresolved.is_empty() || self.files.context.is_empty() {
+        let is_in_repository = |input: &InputFile| {
+            let path = self.find_real_path(self.files.sources.get(input.file).path());
+            path.is_some_and(|path| self.tree.contains(&path))
+        };
+        // The only landscape also supplies the profiles of the manifests that it does not list.
+        if let ([only], []) = (landscapes, &parts[..])
+            && unresolved.iter().any(is_in_repository)
+        {
+            parts.extend(self.load_landscape(only.config, needs, &unresolved)?);
+            return Ok(());
+        }
+        let mut context = self.files.context.iter();
+        if unresolved.is_empty() || context.all(|input| self.selects_no_landscape(input.file)) {
             return Ok(());
         }
         if !parts.iter().any(|part| part.uses_context) {
@@ -44,6 +58,14 @@ impl NamedLoader<'_> {
             parts.retain(|part| part.is_rendered || part.uses_context);
         }
         Ok(())
+    }
+
+    /// Whether `lint` has found a file by a search of the whole repository, as a git hook may ask for.
+    /// Without a path, it would not select a landscape for an unlisted manifest either.
+    pub(super) fn selects_no_landscape(&self, file: FileId) -> bool {
+        let directory = self.tree.root.join(&self.workspace.config_directory);
+        let root = self.files.sources.get(file).search_root();
+        self.files.are_validated && root.is_some_and(|root| directory.starts_with(root))
     }
 
     /// Lists the landscapes that may render a file of the context.

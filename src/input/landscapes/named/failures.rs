@@ -25,10 +25,9 @@ impl NamedLoader<'_> {
             let inputs: Vec<FileId> = needs.by_file.keys().copied().filter(is_input).collect();
             let unchecked = inputs.iter().filter(|file| needs.by_file[*file] != Need::Profile);
             let names: Vec<&str> = unchecked.map(|file| sources.get(*file).name()).collect();
-            if failure.is_rejection && failure.error.causes.is_none() && !names.is_empty() {
-                failure.is_rejection =
-                    !self.workspace.loader.options.is_unusable(&failure.error.error);
-            }
+            let is_unusable = failure.error.causes.is_none()
+                && self.workspace.loader.options.is_unusable(&failure.error.error);
+            failure.is_rejection &= !is_unusable;
             let is_to_blame = failure.is_rejection && !self.is_other_mistake(&failure, &inputs);
             if needs_all || !names.is_empty() && (is_to_blame || self.files.must_render) {
                 if !failure.is_rejection && !names.is_empty() {
@@ -37,14 +36,13 @@ impl NamedLoader<'_> {
                 }
                 return Err(CliError::operation(failure.error));
             }
+            let messages =
+                if is_unusable { &mut self.missing_renderers } else { &mut self.unrendered };
             if !names.is_empty() {
-                self.unrendered.insert(format!(
-                    "skipped the objects of {}: {}",
-                    names.join(", "),
-                    failure.error.error
-                ));
+                let error = failure.error.error;
+                messages.insert(format!("skipped the objects of {}: {error}", names.join(", ")));
             } else if is_used || !inputs.is_empty() {
-                self.unrendered
+                messages
                     .insert(format!("skipped a source that may have a profile: {}", failure.error));
             }
         }

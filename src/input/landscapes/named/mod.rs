@@ -5,10 +5,7 @@
 
 mod context;
 mod failures;
-mod feeding;
-mod kustomizations;
 mod needs;
-mod references;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
@@ -18,20 +15,21 @@ use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::analysis::messages::suggestion::suggest_landscapes;
 use crate::base::config::file::LandscapeConfig;
 use crate::base::progress::Step;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::{FileId, Source, Sources};
 use crate::host::{CliResult, Io};
 use crate::input::landscapes::loading::job_filter::JobFilter;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use crate::input::landscapes::rendering::kustomize::changes_objects;
+use crate::input::landscapes::selection::feeding::narrow_to_fed;
+use crate::input::landscapes::selection::kustomizations::{is_replacement_source, is_rewritten};
+use crate::input::landscapes::selection::references::KnownProfiles;
 use crate::input::landscapes::selection::renders_nothing;
 use crate::input::landscapes::workspace::Workspace;
 use crate::input::landscapes::workspace::parts::{LandscapePart, open_listed_tree};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
-use feeding::narrow_to_fed;
-use kustomizations::{changes_objects, is_replacement_source, is_rewritten};
+pub(crate) use needs::is_below;
 use needs::{Need, Needs};
-use references::KnownProfiles;
-pub(crate) use references::list_missing_profiles;
 
 /// What the primary files are to the command.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,6 +58,8 @@ pub(crate) struct NamedFiles<'a> {
     pub role: PathRole,
     /// Whether the primary files are compared with others, which a renderer has not changed either.
     pub is_compared: bool,
+    /// Whether the command reports their findings.
+    pub are_validated: bool,
     /// Whether the result for a Shoot depends on its profile.
     pub resolves_shoots: bool,
     /// Whether the result for a profile depends on all Shoots of its landscape.
@@ -112,11 +112,8 @@ pub(crate) fn load_named_files(
     let mut sources = files.sources.clone();
     let cwd = io.cwd.clone();
     let mut workspace = Workspace::new(None, &tree, &cwd, reader, &mut sources, io);
-    for input in files.primary.iter().chain(files.context) {
-        if let Some(path) = tree.relative_path(Path::new(files.sources.get(input.file).path())) {
-            workspace.loader.cache.adopt_file(path, *input);
-        }
-    }
+    workspace.adopt_files(files.primary);
+    workspace.adopt_files(files.context);
     let landscapes: Vec<Outline<'_>> = reader
         .landscapes()
         .iter()
@@ -129,7 +126,7 @@ pub(crate) fn load_named_files(
         listed_context: HashSet::new(),
         warnings: BTreeSet::new(),
         unrendered: BTreeSet::new(),
-        note: None,
+        missing_renderers: BTreeSet::new(),
     };
     let outlines = || landscapes.iter().filter_map(|landscape| landscape.files.as_ref());
     needs.settle_with_search(files, &|path| {
@@ -152,10 +149,7 @@ pub(crate) fn load_named_files(
             parts.extend(loader.load_landscape(landscape.config, &needs, &[])?);
         }
     }
-    // A git hook passes the whole repository as context, and has to be quick.
-    if !reader.options().skip_unrelated {
-        loader.select_by_context(&mut parts, &landscapes, &needs)?;
-    }
+    loader.select_by_context(&mut parts, &landscapes, &needs)?;
     // A search for context also finds templates, and the profiles of the other landscapes.
     for outline in outlines() {
         loader.record_listed_context(outline);
@@ -169,20 +163,35 @@ pub(crate) fn load_named_files(
         selection.selected.extend(part.selected);
         selection.replaced.extend(part.replaced);
     }
+    let mut unselected = needs.possible_bases.clone();
+    unselected.retain(|file| !files.is_primary(*file) && loader.selects_no_landscape(*file));
+    for outline in outlines() {
+        selection.replaced.extend(loader.list_changed_bases(&unselected, outline));
+    }
     needs.possible_bases.retain(|file| !selection.replaced.contains(file));
     loader.report_written_bases(&needs.possible_bases, &landscapes);
-    let NamedLoader { warnings, unrendered, note, .. } = loader;
-    selection.has_messages = !warnings.is_empty() || !unrendered.is_empty() || note.is_some();
+    let NamedLoader { warnings, unrendered, missing_renderers, .. } = loader;
+    selection.has_messages =
+        !warnings.is_empty() || !unrendered.is_empty() || !missing_renderers.is_empty();
     for message in &unrendered {
-        reader.report_unrendered(message, io);
+        reader.report_unrendered(message);
+    }
+    for message in &missing_renderers {
+        reader.report_missing_renderer(message, io);
     }
     for warning in &warnings {
         reader.warn_once(warning, io);
     }
-    if let Some(note) = note {
-        io.complain(&format!("note: {note}"));
-    }
     Ok(NamedSelection { sources, ..selection })
+}
+
+/// Says why a base cannot be compared with a file that no overlay builds.
+pub(crate) fn describe_compared_base(base: &Source) -> String {
+    format!(
+        "{} was compared without the changes of its overlays; run `cpcap check`, or use --no-config \
+         to read it as it is written",
+        base.name()
+    )
 }
 
 /// A landscape with its files, unless it takes a renderer to list them.
@@ -200,8 +209,8 @@ struct NamedLoader<'a> {
     warnings: BTreeSet<String>,
     /// Names the sources that the result depends on, and that were not rendered.
     unrendered: BTreeSet<String>,
-    /// Says how to select one of the landscapes that were not rendered.
-    note: Option<String>,
+    /// The same for those that this machine cannot render.
+    missing_renderers: BTreeSet<String>,
 }
 
 impl NamedLoader<'_> {
@@ -236,10 +245,9 @@ impl NamedLoader<'_> {
         bases
     }
 
-    /// Names a base that the answer reads without the changes of its overlays. That fails the command
-    /// if the base is the profile of another file.
+    /// Names a base that the answer reads without the changes of its overlays.
     fn report_written_bases(&mut self, bases: &[FileId], landscapes: &[Outline<'_>]) {
-        if !self.warnings.is_empty() || !self.unrendered.is_empty() {
+        if !self.unrendered.is_empty() || !self.missing_renderers.is_empty() {
             return;
         }
         let mut users = Vec::new();
@@ -253,14 +261,14 @@ impl NamedLoader<'_> {
             }
         }
         let Some(base) = first else { return };
-        let name = self.files.sources.get(base).name();
-        let message =
-            format!("{name} was not rendered with its overlays; {}", suggest_landscapes(&users));
-        if bases.iter().all(|base| self.files.is_primary(*base)) {
-            self.note = Some(message);
+        let is_compared = self.files.is_compared && self.files.is_primary(base);
+        let base = self.files.sources.get(base);
+        self.unrendered.insert(if is_compared {
+            describe_compared_base(base)
         } else {
-            self.unrendered.insert(message);
-        }
+            let name = base.name();
+            format!("{name} was not rendered with its overlays; {}", suggest_landscapes(&users))
+        });
     }
 
     fn read_kustomizations(&self, outline: &LandscapePart) -> impl Iterator<Item = String> {
@@ -364,7 +372,7 @@ impl NamedLoader<'_> {
         for path in links.map(String::as_str).chain([path]) {
             let mut manifests = part.manifests.files_in(Path::new(path), sources);
             if !is_whole {
-                narrow_to_fed(&mut manifests, path, sources);
+                narrow_to_fed(&mut manifests, &HashSet::from([path]), sources);
             }
             fed.append(&mut manifests);
         }

@@ -3,8 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 
-use super::kustomizations::is_plain_list;
-use super::references::KnownProfiles;
 use super::{NamedFiles, PathRole};
 use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
 use crate::analysis::landscape::{InputFile, Landscape, OtherKind, ParsedFile, parse_files};
@@ -14,6 +12,8 @@ use crate::input::exports::{ExportOrigin, ExportSample};
 use crate::input::landscapes::CHART_FILE;
 use crate::input::landscapes::files::content::object_identities;
 use crate::input::landscapes::loading::job_filter::WantedObject;
+use crate::input::landscapes::rendering::kustomize::is_plain_list;
+use crate::input::landscapes::selection::references::KnownProfiles;
 use crate::input::reader::InputReader;
 
 /// The part of an export that is searched for profiles. kubectl lists them before the Shoots.
@@ -103,7 +103,7 @@ impl Needs {
             missing.extend(open.iter().filter_map(|item| known.find_missing(item)));
         }
         let mut possible_bases = Vec::new();
-        if reader.lists_rendered_sources() && !files.role.is_revision() {
+        if reader.lists_rendered_sources() && files.role != PathRole::OldRevision {
             let mut manifests: BTreeSet<FileId> =
                 landscape.items.iter().map(|item| item.file).collect();
             if files.role == PathRole::UnlistedDirectories {
@@ -182,7 +182,7 @@ fn is_fragment(file: &ParsedFile<'_>) -> bool {
 }
 
 /// Whether a directory above a file has a file with one of these names.
-fn is_below(path: &str, names: &[&str]) -> bool {
+pub(crate) fn is_below(path: &str, names: &[&str]) -> bool {
     let mut directories = Path::new(path).ancestors().skip(1);
     directories.any(|directory| names.iter().any(|name| directory.join(name).is_file()))
 }

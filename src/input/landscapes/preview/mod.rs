@@ -165,10 +165,12 @@ impl<'a> LandscapePreview<'a> {
     ) -> CliResult<Self> {
         let cwd = io.cwd.as_path();
         let config = if reader.landscapes().is_empty() { None } else { reader.config() };
+        let home = reader.find_start(cwd);
         let directory = manifest.search_root().map(Path::new);
-        let elsewhere =
-            directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
-        let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
+        let elsewhere = directory
+            .or(Path::new(manifest.path()).parent())
+            .filter(|path| !path.starts_with(&home));
+        let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(&home);
         let tree = open_work_tree(start, reader.options().max_file_size)?;
         let mut sources = Sources::default();
         let Workspace { loader, config_directory, .. } =
@@ -217,8 +219,13 @@ impl<'a> LandscapePreview<'a> {
         let queries = RenderQueries { options, answers: &self.answers };
         let renderer = self.reader.renders().then_some(queries);
         // An excluded overlay is not checked, but it still changes with its base.
-        let scanner =
-            Scanner { origin: &head.origin, renderer, is_excluded: &|_| false, listed: &[] };
+        let scanner = Scanner {
+            origin: &head.origin,
+            renderer,
+            is_excluded: &|_| false,
+            needs_survey: &|_| true,
+            listed: &[],
+        };
         scanner.scan(head, "")
     }
 

@@ -2,10 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use serde_json::Value;
+
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::source::Source;
 use crate::base::yaml::{self, NodeId, NodeValue, Tree};
 use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::content::{list_at, parse_documents};
 use crate::input::repository::{FileTree, is_within, join_path, split_path};
 
 /// How Kustomize uses a referenced file.
@@ -72,6 +75,25 @@ pub(crate) struct Kustomization {
     has_ambiguous_reference: bool,
     /// References that could not be followed.
     pub problems: Vec<RenderError>,
+}
+
+/// The fields of a kustomization that leave its resources as they are.
+const LISTING_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "resources", "bases"];
+
+pub(crate) fn changes_objects(kustomization: &str) -> bool {
+    let documents = parse_documents(kustomization);
+    let mut fields = documents.iter().filter_map(Value::as_object).flat_map(|map| map.keys());
+    fields.any(|field| !LISTING_FIELDS.contains(&field.as_str()))
+}
+
+/// Whether a kustomization only lists files in and below its own directory.
+pub(crate) fn is_plain_list(kustomization: &str) -> bool {
+    let documents = parse_documents(kustomization);
+    let lists = documents
+        .iter()
+        .flat_map(|document| ["/resources", "/bases"].map(|list| list_at(document, list)));
+    let mut paths = lists.flatten().filter_map(Value::as_str);
+    !changes_objects(kustomization) && !paths.any(|path| path.split('/').any(|part| part == ".."))
 }
 
 /// Whether the kustomization at the root of a tree refers to a file outside it.

@@ -56,6 +56,8 @@ const VALUES_FLAG: &str = "--values=./";
 #[derive(Clone, Debug)]
 pub(crate) struct RenderOptions {
     pub allow_remote: bool,
+    /// Whether discovery reads the files of a kustomization that only lists them, without a build.
+    pub reads_plain_lists: bool,
     pub limits: ProcessLimits,
     /// The value of `PATH`.
     pub search_path: Option<String>,
@@ -69,6 +71,7 @@ impl RenderOptions {
     pub(crate) fn new(timeout: Option<u32>, max_output: u64, io: &Io<'_>) -> Self {
         Self {
             allow_remote: false,
+            reads_plain_lists: false,
             limits: ProcessLimits {
                 timeout: Duration::from_secs(timeout.unwrap_or(DEFAULT_TIMEOUT).into()),
                 max_output,
@@ -79,9 +82,16 @@ impl RenderOptions {
         }
     }
 
-    /// Whether a renderer fails because it cannot start, whatever its input is.
+    /// Whether a job fails for something that this machine lacks, and not for a mistake in its input.
     pub(crate) fn is_unusable(&self, error: &RenderError) -> bool {
-        let RenderError::Renderer(program, ProcessError::Failed(_)) = error else { return false };
+        let program = match error {
+            RenderError::Renderer(program, ProcessError::Failed(_)) => program,
+            RenderError::Renderer(..)
+            | RenderError::MissingDependency(_)
+            | RenderError::Remote(_)
+            | RenderError::GeneratedPlugin(_) => return true,
+            _ => return false,
+        };
         Sandbox::enter(self.for_sandbox(), |sandbox| Ok(!sandbox.can_start(program)))
             .unwrap_or_default()
     }

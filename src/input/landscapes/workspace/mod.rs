@@ -12,7 +12,7 @@ use crate::base::config::file::{
 };
 use crate::base::coverage::{EMPTY_LANDSCAPE, NO_OBJECTS};
 use crate::base::progress::{Count, Step};
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::compare::changed_files::{ChangeReview, ChangedFile, PolicyChange};
 use crate::host::paths::normalize_path;
@@ -83,6 +83,8 @@ pub(crate) struct Workspace<'a> {
     renames: Vec<Revisions<String>>,
     /// The discovered landscapes that change, but are not selected.
     unselected: BTreeSet<String>,
+    /// The landscapes that `--landscape` leaves out, as far as they were loaded.
+    pub(super) unselected_manifests: Vec<LandscapeManifests>,
     /// What the deployers of the configured landscapes apply.
     deployed: Revisions<LoadedSources>,
     /// The configuration file as of the base revision, with its text.
@@ -115,6 +117,7 @@ impl<'a> Workspace<'a> {
         let mut options =
             RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io);
         options.allow_remote = args.landscapes.allow_remote;
+        options.reads_plain_lists = reader.discovers_on_demand();
         let config_directory = config
             .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
             .unwrap_or_default();
@@ -144,6 +147,7 @@ impl<'a> Workspace<'a> {
             ),
             renames: Vec::new(),
             unselected: BTreeSet::new(),
+            unselected_manifests: Vec::new(),
             deployed: Revisions::default(),
         }
     }
@@ -172,8 +176,10 @@ impl<'a> Workspace<'a> {
             loaded = discover(&mut self.loader, directories).map_err(CliError::operation)?;
             if let Some(name) = selected {
                 let others = loaded.extract_if(.., |landscape| landscape.name() != Some(name));
+                self.unselected_manifests = others.collect();
+                let others = self.unselected_manifests.iter();
                 let changed = others.filter(|landscape| landscape.old != landscape.new);
-                self.unselected = changed.filter_map(|landscape| landscape.name).collect();
+                self.unselected = changed.filter_map(|landscape| landscape.name.clone()).collect();
                 if loaded.is_empty() {
                     self.find_landscape(name)?;
                 }
@@ -186,6 +192,10 @@ impl<'a> Workspace<'a> {
             loaded.push(self.load_landscape(self.find_landscape(name)?)?);
             let mode = match self.landscapes {
                 [_] if self.loader.base.is_some() => LoadMode::Configured,
+                _ if self.loader.cache.selection.needs_users => {
+                    self.account_for_other_landscapes(name);
+                    LoadMode::Configured
+                }
                 _ => LoadMode::Selected,
             };
             self.find_gaps(mode, &directory, &[]);
@@ -379,6 +389,29 @@ impl<'a> Workspace<'a> {
     pub(crate) fn base_config_directory(&self) -> &str {
         let file = self.config_files.old.as_deref();
         file.map_or("", |file| split_path(file).0)
+    }
+
+    /// Uses the files that the command has read already.
+    pub(crate) fn adopt_files(&mut self, inputs: &[InputFile]) {
+        let loader = &mut self.loader;
+        for input in inputs {
+            let absolute = Path::new(loader.sources.get(input.file).path());
+            if let Some(path) = loader.head.relative_path(absolute) {
+                loader.cache.adopt_file(Side::New, path, *input);
+            }
+        }
+    }
+
+    /// Uses two files that the command has read already as the revisions of `path`.
+    pub(crate) fn adopt_revisions(&mut self, path: &str, inputs: Revisions<InputFile>) {
+        for side in Side::BOTH {
+            self.loader.cache.adopt_file(side, path.to_owned(), inputs[side]);
+        }
+        self.loader.sources.record_change(Some(inputs.old.file), Some(inputs.new.file));
+    }
+
+    pub(crate) fn lists_landscapes(&self) -> bool {
+        !self.landscapes.is_empty()
     }
 
     /// Keeps files of either revision out of the landscapes.

@@ -147,6 +147,27 @@ impl Workspace<'_> {
         }
     }
 
+    /// Marks the files of the landscapes other than `selected`, so that only the unlisted ones are
+    /// gaps. It takes a renderer only to follow a deployer.
+    pub(super) fn account_for_other_landscapes(&mut self, selected: &str) {
+        self.unselected_manifests.clear();
+        for landscape in self.landscapes.iter().filter(|landscape| landscape.name != selected) {
+            let loader = &mut self.loader;
+            loader.cache.filter = (!has_deployer(landscape)).then(JobFilter::default);
+            let head = loader.head_revision();
+            let loaded = load_landscape(loader, head, &self.config_directory, landscape, false);
+            loader.cache.filter = None;
+            loader.cache.failures.clear();
+            loader.take_gaps();
+            self.deployed.new.extend_deployed(&loaded);
+            self.unselected_manifests.push(LandscapeManifests {
+                name: Some(landscape.name.clone()),
+                new: loaded.manifests,
+                ..LandscapeManifests::default()
+            });
+        }
+    }
+
     /// Whether a deployer may make Gardener objects from a file. No renderer is started to find out.
     pub(crate) fn may_be_deployed(&mut self, path: &str) -> bool {
         self.allow_surveys(false);
@@ -167,7 +188,7 @@ impl Workspace<'_> {
     }
 
     /// A survey renders the sources that it finds, listed or not, to see what they make.
-    fn allow_surveys(&mut self, is_allowed: bool) {
+    pub(crate) fn allow_surveys(&mut self, is_allowed: bool) {
         let cache = &mut self.loader.cache;
         if cache.is_plain == is_allowed {
             cache.is_plain = !is_allowed;

@@ -166,6 +166,7 @@ impl Workspace<'_> {
             config_files: self.config_files.clone(),
             renames: Vec::new(),
             unselected: BTreeSet::new(),
+            unselected_manifests: Vec::new(),
             deployed: Revisions::default(),
             // Parsed again, because loading has renamed the landscapes that the change renames.
             base_config: self.base_config.as_ref().map(|(_, text)| parse_config(text.clone())),

@@ -1,5 +1,6 @@
 //! `cpcap check`, landscapes and git. Transcripts that need no renderer are in `testdata/cases/check`.
 
+mod agreement;
 mod argo_cd;
 mod chart_dependencies;
 #[cfg(unix)]

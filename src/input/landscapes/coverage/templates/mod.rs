@@ -57,6 +57,8 @@ pub(crate) fn find_template_gaps(
         }
         find_inline_gaps(loader, base, directory);
         find_template_input_gaps(loader, base, directory);
+    } else if loader.cache.selection.needs_users {
+        find_inline_gaps(loader, loader.head, directory);
     }
 }
 
@@ -99,7 +101,7 @@ fn is_unread(loader: &ManifestLoader<'_>, path: &str) -> bool {
 
 /// Like `is_changed`, but ignores comments and blank lines.
 pub(crate) fn has_changed_code(loader: &ManifestLoader<'_>, path: &str) -> bool {
-    let Some(base) = loader.base else { return true };
+    let Some(base) = loader.base else { return loader.is_changed(path) };
     loader.is_changed(path)
         && !TextChange::new(&base.read_lossy(path), &loader.head.read_lossy(path)).hunks.is_empty()
 }

@@ -69,6 +69,7 @@ impl ManifestLoader<'_> {
         if is_cut_off()
             || self.cache.filter.as_ref().is_some_and(|filter| !filter.admits(&job, &paths, tree))
         {
+            self.cache.has_skipped_jobs = true;
             return Vec::new();
         }
         // Archives that git ignores are in neither revision, and so count as unchanged.

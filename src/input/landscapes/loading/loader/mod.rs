@@ -111,9 +111,17 @@ impl<'a> ManifestLoader<'a> {
         !std::ptr::eq(revision.tree, self.unpin(revision).tree)
     }
 
-    /// Without a base revision, every file counts as changed.
+    /// Without a base revision, the selected files count as changed.
     pub(crate) fn is_changed(&self, path: &str) -> bool {
-        self.base.is_none_or(|base| !base.is_unchanged(self.head, path))
+        match self.base {
+            Some(base) => !base.is_unchanged(self.head, path),
+            None => self.cache.selection.contains(path),
+        }
+    }
+
+    /// Whether the answer depends on every Shoot and project, so that unread ones are gaps.
+    pub(crate) fn needs_users(&self) -> bool {
+        self.base.is_some() || self.cache.selection.needs_users
     }
 
     pub(crate) fn is_excluded(&self, path: &str) -> bool {
@@ -144,7 +152,8 @@ impl<'a> ManifestLoader<'a> {
         let scanner = Scanner {
             origin: self.origin(),
             renderer: self.renderer(),
-            is_excluded: &|path| self.is_excluded(path),
+            is_excluded: &|path| self.is_excluded(path) || !self.cache.selection.is_in_scope(path),
+            needs_survey: &|path| self.cache.selection.needs_survey(path),
             listed: &self.cache.configured_releases,
         };
         let inventories = scanner.scan_all(&trees, directory, &mut summaries);
@@ -309,7 +318,7 @@ impl<'a> ManifestLoader<'a> {
         let mut paths = revision.tree.manifests_in(directory);
         paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
         // A comparison reports a template as a gap. A manifest that becomes one is not removed.
-        if self.base.is_some() {
+        if self.needs_users() {
             for revision in [self.head_revision(), revision] {
                 let inventory = self.inventory(revision, directory);
                 paths.retain(|path| {

@@ -23,6 +23,8 @@ pub(crate) struct Scanner<'s> {
     /// `None` if the command runs no renderer.
     pub renderer: Option<RenderQueries<'s>>,
     pub is_excluded: &'s dyn Fn(&str) -> bool,
+    /// Whether a source with this input is worth a render, although no deployer leads to it.
+    pub needs_survey: &'s dyn Fn(&str) -> bool,
     /// The `helm` sources of the configuration, with paths from the root.
     pub listed: &'s [HelmRelease],
 }
@@ -207,6 +209,7 @@ impl Scanner<'_> {
                 definitions: &part.definitions,
                 other: parts.get(usize::from(index == 0)).map(|other| other.tree),
                 listed: self.listed,
+                needs_survey: self.needs_survey,
                 findings,
                 pending: Vec::new(),
             });

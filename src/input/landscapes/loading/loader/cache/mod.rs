@@ -11,12 +11,13 @@ use trail::{JobFocus, TrailRecorder};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::file::HelmRelease;
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, InputGap};
 use crate::input::landscapes::error::SourceFailure;
 use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::job_filter::JobFilter;
+use crate::input::landscapes::loading::path_selection::PathSelection;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
 use crate::input::landscapes::rendering::queries::{JobKey, RenderAnswers};
 use crate::input::landscapes::scanning::charts::Chart;
@@ -42,6 +43,10 @@ pub(crate) struct LoaderCache {
     pub skips_unchanged_jobs: bool,
     /// Set if only a part of the landscape is needed.
     pub filter: Option<JobFilter>,
+    /// Whether the filter has kept a job from running.
+    pub has_skipped_jobs: bool,
+    /// Counts only without a base revision.
+    pub selection: PathSelection,
     /// The paths that were read as plain manifests, and the targets of links among them.
     pub loaded_paths: BTreeSet<String>,
     /// The paths that were passed to a renderer.
@@ -135,6 +140,8 @@ impl LoaderCache {
             repeats_jobs: previous.repeats_jobs,
             inline_files: previous.inline_files,
             probe: previous.probe,
+            filter: previous.filter,
+            selection: previous.selection,
             ..checkpoint
         };
     }
@@ -144,9 +151,9 @@ impl LoaderCache {
         self.samples.get(&(is_head, directory.to_owned())).map_or(&[], Vec::as_slice)
     }
 
-    /// Uses a file of the newer revision that the command has read already.
-    pub(crate) fn adopt_file(&mut self, path: String, input: InputFile) {
-        self.files.insert((true, path), Ok(input));
+    /// Uses a file that the command has read already.
+    pub(crate) fn adopt_file(&mut self, side: Side, path: String, input: InputFile) {
+        self.files.insert((side == Side::New, path), Ok(input));
     }
 
     pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {

@@ -18,7 +18,9 @@ pub(crate) fn survey_kustomizations(surveys: &mut [Survey<'_>]) {
         let targets = survey.definitions.iter().flat_map(|definition| &definition.targets);
         let entries: HashSet<&String> = targets.chain(&inventory.roots).collect();
         for (directory, kustomization) in &inventory.kustomizations {
-            if entries.contains(directory) && !inventory.is_relevant(directory) {
+            let is_wanted = !survey.definitions.is_empty()
+                || kustomization.inputs.iter().any(|path| (survey.needs_survey)(path));
+            if is_wanted && entries.contains(directory) && !inventory.is_relevant(directory) {
                 survey.build(kustomization);
             }
         }

@@ -122,6 +122,7 @@ pub(super) struct Survey<'s> {
     pub other: Option<&'s FileTree>,
     /// The `helm` sources of the configuration.
     pub listed: &'s [HelmRelease],
+    pub needs_survey: &'s dyn Fn(&str) -> bool,
     pub findings: Findings,
     /// The resolved definitions from the output that have yet to be followed.
     pub pending: Vec<Definition>,

@@ -100,7 +100,10 @@ impl Survey<'_> {
             .flat_map(|chart| chart.inputs.iter().filter(|path| **path != chart.file))
             .collect();
         let is_candidate = |chart: &&Arc<Chart>| {
-            !included.contains(&chart.file) && !self.findings.installed.contains(&chart.directory)
+            !included.contains(&chart.file)
+                && !self.findings.installed.contains(&chart.directory)
+                && (chart.mentions.has_deployer_group
+                    || chart.inputs.iter().any(|path| (self.needs_survey)(path)))
         };
         Candidates {
             charts: all.values().filter(is_candidate).cloned().collect(),

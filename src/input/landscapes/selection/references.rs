@@ -12,28 +12,28 @@ type ProfileKey = (ObjectKind, String, String);
 
 /// The profiles of some files, each with its parent.
 #[derive(Clone, Default)]
-pub(super) struct KnownProfiles(BTreeMap<ProfileKey, Option<ProfileKey>>);
+pub(crate) struct KnownProfiles(BTreeMap<ProfileKey, Option<ProfileKey>>);
 
 impl KnownProfiles {
-    pub(super) fn add_files(&mut self, inputs: &[InputFile], sources: &Sources) {
+    pub(crate) fn add_files(&mut self, inputs: &[InputFile], sources: &Sources) {
         let mut files = parse_files(sources, inputs);
         files.retain(|file| !file.template.is_some_and(|template| template.broken));
         self.add_objects(&Landscape::new(&files).items);
     }
 
-    pub(super) fn add_objects(&mut self, items: &[DecodedObject<'_>]) {
+    pub(crate) fn add_objects(&mut self, items: &[DecodedObject<'_>]) {
         for item in items.iter().filter(|item| item.body.profile().is_some()) {
             let (kind, namespace, name) = item.key();
             self.0.insert(build_key(kind, namespace, name), find_reference(item));
         }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Returns the profile of `item`, or the parent of that, if it is not known.
-    pub(super) fn find_missing(&self, item: &DecodedObject<'_>) -> Option<WantedObject> {
+    pub(crate) fn find_missing(&self, item: &DecodedObject<'_>) -> Option<WantedObject> {
         let mut key = find_reference(item)?;
         // Only a CloudProfile can be a parent, so this ends after two steps.
         while let Some(parent) = self.find_parent(&key) {

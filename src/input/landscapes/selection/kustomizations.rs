@@ -1,34 +1,13 @@
 //! Reads from a kustomization whether it is worth building for a named file.
 
-use serde_json::Value;
-
 use crate::base::model::time::Time;
 use crate::base::source::Source;
 use crate::base::yaml::{self, NodeKind, NodeValue, Style};
 use crate::input::landscapes::files::content::{list_at, parse_documents};
 
-/// The fields of a kustomization that leave its resources as they are.
-const LISTING_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "resources", "bases"];
-
-pub(super) fn changes_objects(kustomization: &str) -> bool {
-    let documents = parse_documents(kustomization);
-    let mut fields = documents.iter().filter_map(Value::as_object).flat_map(|map| map.keys());
-    fields.any(|field| !LISTING_FIELDS.contains(&field.as_str()))
-}
-
-/// Whether a kustomization only lists files in and below its own directory.
-pub(super) fn is_plain_list(kustomization: &str) -> bool {
-    let documents = parse_documents(kustomization);
-    let lists = documents
-        .iter()
-        .flat_map(|document| ["/resources", "/bases"].map(|list| list_at(document, list)));
-    let mut paths = lists.flatten().filter_map(Value::as_str);
-    !changes_objects(kustomization) && !paths.any(|path| path.split('/').any(|part| part == ".."))
-}
-
 /// Whether Kustomize reads a value of a manifest differently from kubectl. It completes an unquoted
 /// date to a timestamp, and takes `yes` and `off` for strings.
-pub(super) fn is_rewritten(manifest: &str) -> bool {
+pub(crate) fn is_rewritten(manifest: &str) -> bool {
     yaml::read(manifest).iter().any(|document| {
         let tree = &document.tree;
         tree.ids().any(|node| match (tree.node(node).kind, tree.value(node)) {
@@ -49,7 +28,7 @@ fn starts_with_date(text: &str) -> bool {
 }
 
 /// Whether the `replacements` of a kustomization may copy a value from an object in `input`.
-pub(super) fn is_replacement_source(input: &Source, kustomization: &str) -> bool {
+pub(crate) fn is_replacement_source(input: &Source, kustomization: &str) -> bool {
     let documents = parse_documents(kustomization);
     documents.iter().flat_map(|document| list_at(document, "/replacements")).any(|replacement| {
         // A replacement in a file of its own is not read. It usually copies from a ConfigMap.

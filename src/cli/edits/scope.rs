@@ -1,0 +1,48 @@
+//! Keeps an edit from reaching further than the command has looked, and says how far it reaches.
+
+use super::resolution::LandscapeEdits;
+use super::{EditCommand, PendingEdits};
+use crate::analysis::messages;
+use crate::input::runner::LoadedInputs;
+
+impl EditCommand {
+    /// Blocks an edit if a path could not be read, or if a landscape that is not selected has the file.
+    pub(super) fn block_unseen_effects(&self, loaded: &LoadedInputs<'_>, edits: &mut PendingEdits) {
+        if edits.descriptions.is_empty() || self.force {
+            return;
+        }
+        if !loaded.failures.is_empty() && !edits.is_blocked {
+            edits.is_blocked = true;
+            edits.warn("an input was not read, and may have Shoots that this edit affects".into());
+            edits.add_detail(
+                "help: correct that input, remove it from the command, or add it to `exclude`",
+            );
+        }
+        let shared =
+            edits.files(false).find_map(|file| loaded.other_landscapes.get_key_value(&file));
+        if let Some((file, landscape)) = shared {
+            let name = loaded.sources.get(*file).name();
+            edits.is_blocked = true;
+            edits.warn(format!("editing {name} would also change landscape `{landscape}`"));
+            edits.add_detail("help: to change all that share the file, omit --landscape, and pass their directories or no path");
+        }
+    }
+}
+
+/// Adds the landscapes in which an edit takes effect, if the repository has several.
+pub(super) fn name_landscapes(description: &str, plans: &[LandscapeEdits<'_>]) -> String {
+    let has_edit = |(_, edits): &&LandscapeEdits<'_>| {
+        edits.descriptions.values().flatten().any(|planned| planned == description)
+    };
+    let names: Vec<&str> =
+        plans.iter().filter(has_edit).filter_map(|(loaded, _)| loaded.landscape()).collect();
+    let loaded = plans[0].0;
+    let has_several = plans.len() > 1
+        || loaded.reader.landscapes().len() > 1
+        || !loaded.other_landscapes.is_empty();
+    if names.is_empty() || !has_several {
+        return description.to_owned();
+    }
+    let plural = if names.len() == 1 { "" } else { "s" };
+    format!("landscape{plural} {}: {description}", messages::quoted_list(names))
+}
