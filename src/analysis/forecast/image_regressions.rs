@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::harm::{Harm, ImageArchitecture, VersionMove, describe_step};
-use super::images::{FlavorValues, SelectedImage};
+use super::images::{ArtifactFields, FlavorValues, SelectedImage};
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
@@ -221,26 +221,29 @@ impl<'a> PoolComparison<'_, 'a> {
             return None;
         }
         let pool_architecture = self.new.cluster.pools.get(self.pool)?.architecture;
-        let named = fields.iter().find_map(|(_, reference)| find_named_architecture(reference));
-        let architecture = match named {
-            Some(name) if name == pool_architecture => return None,
-            Some(name) => ImageArchitecture::Known(name),
-            None => {
-                let mapped = self.forecasters.new.list_architectures(fields);
-                let other = mapped.into_iter().find(|name| *name != pool_architecture)?;
-                let known = self.forecasters.old.list_architectures(fields);
-                if known.is_empty() {
-                    ImageArchitecture::Shared(other)
-                } else if known.iter().any(|name| *name != pool_architecture) {
-                    ImageArchitecture::Known(other)
-                } else {
-                    // An image that was in use for this architecture alone is right for it.
-                    return None;
-                }
-            }
-        };
+        let architecture = find_other_architecture(self.forecasters, fields, pool_architecture)?;
         Some(Harm::WrongArchitecture(update, fields.clone(), architecture))
     }
+}
+
+/// Returns the architecture that a provider image seems to be built for, unless it is the `expected` one.
+pub(crate) fn find_other_architecture<'a>(
+    forecasters: Revisions<&Forecaster<'_, 'a>>,
+    fields: &ArtifactFields<'a>,
+    expected: &str,
+) -> Option<ImageArchitecture<'a>> {
+    if let Some(named) = fields.iter().find_map(|(_, reference)| find_named_architecture(reference))
+    {
+        return (named != expected).then_some(ImageArchitecture::Known(named));
+    }
+    let mapped = forecasters.new.list_architectures(fields);
+    let other = mapped.into_iter().find(|name| *name != expected)?;
+    let known = forecasters.old.list_architectures(fields);
+    if known.is_empty() {
+        return Some(ImageArchitecture::Shared(other));
+    }
+    // An image that was in use for this architecture alone is right for it.
+    known.iter().any(|name| *name != expected).then_some(ImageArchitecture::Known(other))
 }
 
 /// Tells a different flavor from a renamed one, if the provider images are not known.

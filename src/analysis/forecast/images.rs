@@ -60,7 +60,7 @@ impl<'a> SelectedImage<'a> {
 }
 
 impl<'a> Forecaster<'_, 'a> {
-    pub(super) fn select_image(
+    pub(crate) fn select_image(
         &self,
         pool: &MaintainedPool<'a>,
         version: ImageVersion<'a>,

@@ -42,6 +42,7 @@ pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use flavors::{FlavorChange, ValueChange, format_value_changes};
 pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
+pub(crate) use image_regressions::find_other_architecture;
 pub(crate) use images::{FlavorValues, PoolSetup, build_pool_setup, sort_capabilities};
 pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
 pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};

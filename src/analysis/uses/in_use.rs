@@ -207,7 +207,7 @@ pub(crate) fn depends_on_shoots(
     new: &CloudProfile<'_>,
     has_capabilities: bool,
 ) -> bool {
-    EntryChanges::new(old, new, has_capabilities).depends_on_shoots()
+    EntryChanges::new(old, new, has_capabilities).without_raised_limit(old).depends_on_shoots()
 }
 
 /// Like [`depends_on_shoots`], but ignores the versions that have expired and the machine types that
@@ -218,7 +218,7 @@ pub(crate) fn withdraws_offer(
     has_capabilities: bool,
     now: Time,
 ) -> bool {
-    let mut changes = EntryChanges::new(old, new, has_capabilities);
+    let mut changes = EntryChanges::new(old, new, has_capabilities).without_raised_limit(old);
     let (kubernetes, images) = index_versions(old);
     let is_expired =
         |version: &&ExpirableVersion<'_>| version.classification_at(now) == Classification::Expired;
@@ -401,6 +401,12 @@ impl<'a> EntryChanges<'a> {
                 limit.value.map(|nodes| (nodes, limit.span))
             },
         }
+    }
+
+    /// A Shoot that is within the old limit is within a higher one too.
+    fn without_raised_limit(mut self, old: &CloudProfile<'_>) -> Self {
+        self.limit.take_if(|(nodes, _)| old.max_nodes_total.value.is_some_and(|old| old < *nodes));
+        self
     }
 
     fn depends_on_shoots(&self) -> bool {

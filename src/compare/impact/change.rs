@@ -51,12 +51,14 @@ pub struct Impact<'a> {
     pub(crate) is_out_of_service: bool,
     /// Whether the machine types could not boot what they had, and now get an image that runs, or none.
     pub(crate) is_repair: bool,
+    /// Whether the entry had expired or was unusable, or is a new one that leaves no Shoot worse off.
+    pub(crate) spares_shoots: bool,
 }
 
 impl_detach!(Impact {
     what, entry, machine_types, volume_types, images, regions, pools, forced_targets;
     causes, property, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service,
-    is_repair, marks_removal
+    is_repair, marks_removal, spares_shoots
 });
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
@@ -144,6 +146,7 @@ impl<'a> Impact<'a> {
             flavor: None,
             is_out_of_service: false,
             is_repair: false,
+            spares_shoots: false,
         }
     }
 

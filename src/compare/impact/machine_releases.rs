@@ -49,7 +49,7 @@ pub(super) fn compare_releases<'a>(
     impacts
 }
 
-fn is_released<'a>(profile: &ProfileRevision<'a>, version: ImageVersion<'a>) -> bool {
+pub(super) fn is_released<'a>(profile: &ProfileRevision<'a>, version: ImageVersion<'a>) -> bool {
     let index = profile.versions.get(&version);
     index.is_some_and(|index| profile.maintenance.is_released(*index, profile.offer.now))
 }

@@ -2,6 +2,7 @@
 //! (`docs/gardener/changes.md`). Entries are matched by name, never by position.
 
 mod artifacts;
+mod broken_releases;
 mod capability_edits;
 mod causes;
 mod change;
@@ -63,13 +64,13 @@ pub(crate) use releases::{
     name_machine_types,
 };
 pub(crate) use revision::ProfileRevision;
-pub(crate) use risk::{ShootRisk, merge_risks};
+pub(crate) use risk::{ShootRisk, UnseenHarm, merge_risks};
 pub(crate) use schedule::ShootUpdate;
 pub(crate) use selections::find_unchanged_selection;
 pub(crate) use shared::{ImageResults, SharedResults};
 pub(crate) use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
-pub(crate) use unknown_users::find_potential_risk;
+pub(crate) use unknown_users::{find_expiration_risk, list_potential_risks};
 pub use users::AffectedPool;
 pub(crate) use users::ReferencingShoot;
 
@@ -315,6 +316,29 @@ impl ImpactKind {
     ];
 }
 
+impl ImpactEntryKind {
+    pub(crate) fn noun(self) -> &'static str {
+        match self {
+            Self::KubernetesVersion => "Kubernetes version",
+            Self::MachineImage => "machine image",
+            Self::ImageVersion => "image version",
+            Self::MachineType => "machine type",
+            Self::VolumeType => "volume type",
+            Self::Region => "region",
+            Self::Zone => "zone",
+            Self::Limit => "limit",
+            Self::Capability => "capability",
+            Self::WorkerPool => "worker pool",
+            Self::Profile => "profile",
+            Self::Architecture => "architecture",
+            Self::AutoUpdate => "automatic updates",
+            Self::Volume => "volume size",
+            Self::AccessRestriction => "access restriction",
+            Self::Setting => "setting",
+        }
+    }
+}
+
 impl<'a> ImpactEntry<'a> {
     pub(crate) fn new(list: ImpactEntryKind, name: impl Into<Cow<'a, str>>) -> Self {
         Self::nested(list, "", name)
@@ -461,11 +485,16 @@ pub(crate) fn profile_changes<'a>(
     selections::add_flavor_effects(comparison, &mut changes);
     repairs::mark_repairs(comparison, trust, &mut changes);
     let versions = new_versions::compare_new_versions(comparison, &mut changes);
-    let ObjectImpact { risks, updates, mut releases, .. } =
+    unknown_users::mark_retired_entries(old, &mut changes);
+    let ObjectImpact { mut risks, updates, mut releases, .. } =
         pools::compare_pools(comparison, users, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend(machine_releases::compare_releases(comparison, machines, &changes));
     releases.extend(versions);
+    let losses = losses::find_losses(comparison, trust, shared.inherited);
+    if users.is_empty() {
+        risks = merge_risks(broken_releases::find_broken_releases(comparison, machines, &losses));
+    }
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     selections::mark_unchanged_selection(new, &mut changes);
     merging::merge_removals(&mut changes);
@@ -476,7 +505,7 @@ pub(crate) fn profile_changes<'a>(
         risks,
         updates,
         releases: merge_release_impacts(releases),
-        losses: losses::find_losses(comparison, trust, shared.inherited),
+        losses,
         flavor_edits: flavor_edits::list_flavor_edits(comparison),
         profile: Some(new.outline()),
     }

@@ -36,16 +36,51 @@ pub(crate) struct ShootRisk<'a> {
     pub place: Option<Place>,
     /// Empty if the profile's Shoots are not in the input.
     pub pools: Vec<AffectedPool<'a>>,
+    /// Matters only if `pools` is empty.
+    pub unseen: UnseenHarm,
     /// What is wrong with the version that maintenance updates to, if that leads to the risk.
     pub release: Option<ReleaseImpact<'a>>,
 }
 
+/// What a change means for the Shoots that are not in the input.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum UnseenHarm {
+    /// No Shoot is expected to be worse off, for example because the entry had expired.
+    Unlikely,
+    /// The change withdraws or replaces something, which is fine if no Shoot uses it.
+    Possible,
+    /// The profile still offers the entry, but fails the Shoots that use it.
+    Known,
+}
+
 impl_detach!(ShootRisk {
     entries, pools, release;
-    kind, is_networking, date, effect, reason, short_reason, place
+    kind, is_networking, date, effect, reason, short_reason, place, unseen
 });
 
 impl<'a> ShootRisk<'a> {
+    /// The immediate risk to any Shoot that uses an entry.
+    pub(crate) fn for_entry(
+        kind: RiskKind,
+        unseen: UnseenHarm,
+        entry: ImpactEntry<'a>,
+        effect: String,
+    ) -> Self {
+        Self {
+            kind,
+            is_networking: false,
+            date: None,
+            effect,
+            reason: None,
+            short_reason: None,
+            entries: vec![entry],
+            place: None,
+            pools: Vec::new(),
+            unseen,
+            release: None,
+        }
+    }
+
     /// The risk to any pool of the machine types that a release concerns.
     pub(crate) fn for_release(release: &ReleaseImpact<'a>) -> Option<Self> {
         Some(Self {
@@ -58,6 +93,7 @@ impl<'a> ShootRisk<'a> {
             entries: Vec::new(),
             place: release.place,
             pools: Vec::new(),
+            unseen: UnseenHarm::Known,
             release: Some(release.clone()),
         })
     }

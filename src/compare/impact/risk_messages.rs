@@ -3,7 +3,7 @@
 use super::profile_entries::{find_rejected_entry, find_version, version_entry};
 use super::releases::ReleaseImpact;
 use super::risk::PoolRegression;
-use super::{ImpactEntry, ProfileRevision, ShootRisk};
+use super::{ImpactEntry, ProfileRevision, ShootRisk, UnseenHarm};
 use crate::analysis::forecast::{
     Component, FlavorChange, FlavorValues, Harm, ImageArchitecture, ValueChange, VersionMove,
 };
@@ -38,6 +38,7 @@ pub(super) fn describe_regression<'a>(
         place: entries.first().and_then(|entry| find_version(profile, entry)),
         entries,
         pools: vec![located.affected],
+        unseen: UnseenHarm::Known,
         release: None,
         is_networking: matches!(located.regression.harm, Harm::NetworkingChanged(..)),
     };

@@ -1,12 +1,18 @@
-//! Warns about the changes to a profile whose Shoots are not in the input, and so have no forecast.
+//! Finds what the edits to a profile do to Shoots that are not in the input, and so have no forecast.
 
 use super::causes::ProfileComparison;
-use super::{Impact, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision, Risk, ShootRisk};
+use super::profile_entries::version_entry;
+use super::properties::PROVIDER_TYPE;
+use super::{
+    ChangeValue, FlavorEffect, Impact, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileOutline,
+    ProfileRevision, Risk, ShootRisk, UnseenHarm,
+};
 use crate::analysis::forecast::Component;
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::rejections::format_version;
 use crate::base::config::risk::RiskKind;
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
 use crate::gardener::matching::IndexedMachineType;
@@ -86,15 +92,37 @@ pub(super) fn build_typical_pool<'a>(
     }
 }
 
-/// Returns the harm that a change would do to any Shoot that uses its entry.
-pub(crate) fn find_potential_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {
+/// Marks the changes to versions that had expired, and to types that were unusable.
+pub(super) fn mark_retired_entries<'a>(old: &ProfileRevision<'a>, changes: &mut [Impact<'a>]) {
+    let now = old.offer.now;
+    let has_expired = |version: &ImageVersion<'a>| {
+        let index = old.versions.get(version);
+        index.is_some_and(|index| old.matcher.current(*index, now) == Classification::Expired)
+    };
+    for change in changes {
+        change.spares_shoots |= match change.entry.as_ref().map(|entry| (entry.list, &*entry.name))
+        {
+            Some((ImpactEntryKind::KubernetesVersion, name)) => old
+                .kubernetes
+                .get(name)
+                .is_some_and(|version| version.classification_at(now) == Classification::Expired),
+            Some((ImpactEntryKind::MachineType, name)) => old
+                .matcher
+                .find_machine(name)
+                .is_some_and(|index| !old.matcher.machines()[index].is_usable()),
+            Some((ImpactEntryKind::VolumeType, name)) => {
+                old.offer.volume_type(name).is_some_and(|volume| *volume.usable == Some(false))
+            }
+            _ => !change.images.is_empty() && change.images.iter().all(has_expired),
+        };
+    }
+}
+
+/// Returns the harm that a new date, or a lost upgrade path, does to any Shoot that runs the version.
+pub(crate) fn find_expiration_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {
     let entry = impact.entry.as_ref()?;
     let version = || format_version((entry.of, &entry.name));
-    let (risk, effect) = match &impact.what {
-        ImpactDetail::Removed if entry.list == ImpactEntryKind::MachineType => (
-            Risk::after(RiskKind::Unavailable, Time::MIN),
-            format!("machine type {entry} can no longer be used"),
-        ),
+    let (risk, unseen, effect, problem) = match &impact.what {
         ImpactDetail::Classification => {
             let risk = Risk::after(RiskKind::ForcedUpgrade, impact.earlier_expiration()?);
             let time = match risk.date {
@@ -105,26 +133,115 @@ pub(crate) fn find_potential_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'
                 [] => String::new(),
                 targets => format!(" to {}", targets.join(" or ")),
             };
-            (risk, format!("forced upgrade of {}{target}{time}", version()))
+            let effect = format!("forced upgrade of {}{target}{time}", version());
+            (risk, UnseenHarm::Possible, effect, "enough notice")
         }
         ImpactDetail::Stuck(_) => (
             Risk::after(RiskKind::NoUpgradePath, impact.upgrade_path_lost_at()?),
+            UnseenHarm::Known,
             format!("no upgrade path for {}", version()),
+            "an upgrade path",
         ),
         _ => return None,
     };
+    let unseen = if impact.spares_shoots { UnseenHarm::Unlikely } else { unseen };
     Some(ShootRisk {
-        is_networking: false,
-        short_reason: None,
-        kind: risk.kind,
         date: risk.date,
-        effect,
         reason: impact
             .missing_upgrade_path()
             .map(|missing| describe_missing_upgrade_path(missing.fault, QuoteStyle::Plain)),
-        entries: vec![entry.clone()],
+        short_reason: Some(format!("{} expires without {problem}", version())),
         place: impact.new,
-        pools: Vec::new(),
-        release: None,
+        ..ShootRisk::for_entry(risk.kind, unseen, entry.clone(), effect)
     })
+}
+
+/// Returns the risks that a change has for any Shoot that uses one of its entries.
+pub(crate) fn list_potential_risks<'a>(
+    impact: &Impact<'a>,
+    profile: &ProfileOutline,
+) -> Vec<ShootRisk<'a>> {
+    match impact.kind() {
+        ImpactKind::Classification | ImpactKind::Stuck => {
+            Vec::from_iter(find_expiration_risk(impact))
+        }
+        ImpactKind::Removed | ImpactKind::Changed => Vec::from_iter(find_withdrawal_risk(impact)),
+        _ => list_replacement_risks(impact, profile),
+    }
+}
+
+fn find_withdrawal_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {
+    use ImpactEntryKind as Kind;
+
+    let entry = impact.entry.as_ref()?;
+    let (kind, effect) = match (impact.kind(), entry.list) {
+        // Its versions stand for an image.
+        (_, Kind::MachineImage) => return None,
+        // A note says as much about a version that had expired.
+        (_, Kind::KubernetesVersion | Kind::ImageVersion) if impact.spares_shoots => return None,
+        (ImpactKind::Removed, list) => {
+            (RiskKind::Unavailable, format!("{} {entry} can no longer be used", list.noun()))
+        }
+        (_, Kind::Setting) if entry.name == PROVIDER_TYPE => {
+            (RiskKind::UpdatesBlocked, "the provider type changes".to_owned())
+        }
+        (_, Kind::Limit) if lowers_limit(impact) => {
+            (RiskKind::Unavailable, format!("{entry} admits fewer nodes"))
+        }
+        _ => return None,
+    };
+    let unseen = if impact.spares_shoots { UnseenHarm::Unlikely } else { UnseenHarm::Possible };
+    Some(ShootRisk {
+        place: impact.new,
+        ..ShootRisk::for_entry(kind, unseen, entry.clone(), effect)
+    })
+}
+
+fn lowers_limit(impact: &Impact<'_>) -> bool {
+    let read = |value: &Option<ChangeValue>| match value {
+        Some(ChangeValue::Text(limit)) => limit.parse().unwrap_or(i64::MAX),
+        _ => i64::MAX,
+    };
+    read(&impact.after) < read(&impact.before)
+}
+
+/// Returns a risk for each version on which pools would not keep their image.
+fn list_replacement_risks<'a>(impact: &Impact<'a>, profile: &ProfileOutline) -> Vec<ShootRisk<'a>> {
+    if impact.is_repair || impact.is_out_of_service || impact.spares_shoots {
+        return Vec::new();
+    }
+    let networking = impact.flavor.as_ref().and_then(FlavorEffect::networking);
+    let is_replaced = impact.moves().iter().any(|moved| moved.before.is_some());
+    let is_moved = matches!(impact.flavor, Some(FlavorEffect::Moved(_)));
+    let (kind, effect) = match (impact.kind(), networking) {
+        (ImpactKind::NoArtifact, _) => (RiskKind::NoArtifact, "loses a provider image"),
+        (ImpactKind::Incompatible, _) => (RiskKind::UpdatesBlocked, "loses a flavor"),
+        (ImpactKind::Artifact, Some(true)) => {
+            (RiskKind::ArtifactChanged, "gains accelerated networking")
+        }
+        (ImpactKind::Artifact, Some(false)) => {
+            (RiskKind::ArtifactChanged, "loses accelerated networking")
+        }
+        (ImpactKind::Artifact, None) if is_replaced => {
+            (RiskKind::ArtifactChanged, "gets a different image")
+        }
+        // Where the provider images are known, another flavor matters only through them.
+        (ImpactKind::Flavor, _) if is_moved && !profile.are_images_known => {
+            (RiskKind::FlavorChanged, "gets a different flavor")
+        }
+        _ => return Vec::new(),
+    };
+    let users = match impact.machine_types[..] {
+        [only] => format!(" on {only}"),
+        _ => String::new(),
+    };
+    let risks = impact.images.iter().map(|version| {
+        let effect = format!("{} {effect}{users}", format_version(*version));
+        ShootRisk {
+            is_networking: networking.is_some(),
+            place: impact.new,
+            ..ShootRisk::for_entry(kind, UnseenHarm::Possible, version_entry(*version), effect)
+        }
+    });
+    risks.collect()
 }

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::base::grouping::group_by_key;
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
-use crate::base::model::lifecycle::CurrentClassification;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
+use crate::base::model::version::Version;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::causes::ProfileComparison;
@@ -180,6 +181,11 @@ fn compare_dead_ends<'a>(
         };
         let is_rescheduled = listed_before
             .is_some_and(|before| lifecycle_timeline(before) != lifecycle_timeline(listed));
+        let spares_shoots = is_new_version
+            && dead_ends.new.is_some_and(|dead_end| {
+                listed.classification_at(comparison.now) == Classification::Preview
+                    || !strands_shoots(old, &before, *key, dead_end.date)
+            });
         let mut find_causes = |machine_type: Option<&'a str>| {
             if is_rescheduled {
                 return vec![ImpactCause::ChangedDates];
@@ -213,6 +219,7 @@ fn compare_dead_ends<'a>(
                     let missing = MissingUpgradePath { fault, in_place, kubernetes };
                     let mut change = Impact::new(ImpactDetail::Stuck(missing), causes);
                     change.machine_types = names;
+                    change.spares_shoots = spares_shoots;
                     if list == ImpactEntryKind::ImageVersion {
                         change.images.push((image, version));
                     }
@@ -227,6 +234,22 @@ fn compare_dead_ends<'a>(
         }
     }
     changes
+}
+
+/// Whether Shoots can be updated to a new version that is a dead end after `date`, and had none by then.
+fn strands_shoots<'a>(
+    old: &ProfileRevision<'a>,
+    dead_ends: &BTreeMap<DeadEndKey<'a>, DeadEnd<'a>>,
+    (list, image, version, in_place): DeadEndKey<'a>,
+    date: Option<Time>,
+) -> bool {
+    let kubernetes = old.kubernetes.keys().map(|name| ("", *name));
+    let versions = kubernetes.chain(old.versions.keys().copied());
+    let lower = versions
+        .filter(|(owner, name)| *owner == image && Version::parse(name) < Version::parse(version));
+    lower.max_by_key(|(_, name)| Version::parse(name)).is_some_and(|(_, predecessor)| {
+        dead_ends.get(&(list, image, predecessor, in_place)).is_none_or(|known| known.date > date)
+    })
 }
 
 /// Whether each position has a machine type of the same name in both revisions.

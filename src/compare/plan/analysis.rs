@@ -168,7 +168,7 @@ pub(super) fn analyze_pairs<'a>(
     gaps.notes.extend(assumptions);
     for object in &mut objects {
         unseen_shoots::select_release_impacts(pairs, object, compared, &rejected);
-        gaps.notes.extend(assign_losses(object, after, extent));
+        gaps.notes.extend(assign_losses(object, &compared.snapshots, extent));
     }
     let needs_users = depends_on_users(pairs, &objects, compared);
     let mut unreadable = paired.unreadable.into_findings(needs_users);
@@ -291,11 +291,11 @@ fn depends_on_users<'a>(
 /// Gives each loss of an object its entry or its risk. Returns a note if no Shoot of it is known.
 fn assign_losses(
     object: &mut ChangedObject<'_>,
-    revision: &Snapshot<'_>,
+    snapshots: &Revisions<Snapshot<'_>>,
     extent: ComparisonExtent,
 ) -> Option<Diagnostic> {
     select_release_entries(object);
-    let note = missing_shoots::add_potential_risks(object, revision);
+    let note = missing_shoots::add_potential_risks(object, snapshots);
     add_loss_entries(object, extent == ComparisonExtent::Change);
     note
 }

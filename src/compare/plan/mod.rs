@@ -30,7 +30,6 @@ pub(crate) use dry_run::{
     DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
     DryRunVerb, ServerDryRun, is_refutable,
 };
-pub(crate) use gaps::missing_shoots::NO_SHOOTS;
 pub(crate) use hazards::read_purpose;
 pub(crate) use pairs::loss_owners::LossOwner;
 pub(crate) use rejections::repeated_errors::fold_shared_mistakes;

@@ -14,6 +14,7 @@ use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, Place};
+use crate::compare::impact::{ImpactEntry, ImpactEntryKind, ShootRisk, UnseenHarm};
 use crate::compare::plan::gaps::unseen_shoots::{list_users, report_partial_fleet};
 use crate::compare::plan::pairs::objects::ComparedRevisions;
 use crate::compare::plan::results::diagnostics::Diagnostic;
@@ -27,6 +28,7 @@ use crate::gardener::provider::setting_lists::{
 };
 
 const PROVIDER_CONFIG: &str = "spec.providerConfig";
+const CONSTRAINTS: &str = "spec.providerConfig.constraints";
 
 /// How far the edits to a list go.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -83,6 +85,9 @@ pub(crate) fn examine_provider_lists<'a>(
                         effect.lost.into_iter().map(|role| build_hazard(shoot, role, place)),
                     );
                 }
+            }
+            if users.is_empty() {
+                object.risks.extend(list.list_removal_risks(object));
             }
             if is_understood {
                 let is_listed =
@@ -179,6 +184,22 @@ impl EditedList<'_> {
     fn contains(&self, edit: &FieldEdit) -> bool {
         let below = edit.path.below(PROVIDER_CONFIG);
         below.is_some_and(|below| self.list.paths.iter().any(|path| below.is_within(path)))
+    }
+
+    /// Returns a risk for each removed value that Shoots choose from.
+    fn list_removal_risks<'r>(&self, object: &ChangedObject<'_>) -> Vec<ShootRisk<'r>> {
+        let edits = object.unanalyzed.iter().filter(|edit| self.contains(edit));
+        let risks = edits.filter(|edit| edit.values.new.is_none()).filter_map(|edit| {
+            let path = edit.path.below(CONSTRAINTS)?;
+            let name = edit.values.old.as_ref()?["name"].as_str()?.to_owned();
+            let list = *path.list_fields().last()?;
+            let entry = ImpactEntry::new(ImpactEntryKind::Setting, format!("{list}/{name}"));
+            let effect = format!("{name} is removed from `{list}`");
+            let risk =
+                ShootRisk::for_entry(RiskKind::Unavailable, UnseenHarm::Possible, entry, effect);
+            Some(ShootRisk { place: Some(edit.place), ..risk })
+        });
+        risks.collect()
     }
 
     /// The place of the first removal, or else of any edit.

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::{AssessedItem, Assessment, Category, ExitPolicy, ItemContent};
+use super::{AssessedItem, Assessment, Category, ExitPolicy, ItemContent, RiskDecision};
 use crate::analysis::messages::capitalize;
 use crate::base::config::file::NAME;
 use crate::base::coverage::CoverageGap;
@@ -69,6 +69,9 @@ impl Assessment<'_> {
                 Some(MissingInput::Profiles)
             }
             (ItemContent::Finding(_), Some(CoverageGap::PartialFleet)) => {
+                Some(MissingInput::Shoots)
+            }
+            (ItemContent::Risk(risk), _) if risk.decision == RiskDecision::Unchecked => {
                 Some(MissingInput::Shoots)
             }
             (ItemContent::Question(question), _) => match question.why {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
-use super::{AssessedItem, Assessment, Category, ItemContent};
+use super::{AssessedItem, Assessment, Category, ItemContent, RiskDecision};
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
 use crate::base::deployment::ExportSummary;
 use crate::base::finding::{Finding, Severity, Subject};
@@ -261,10 +261,11 @@ pub(super) fn find_gap(
             };
             Some((kind, GapSubject::from(&question.subject)))
         }
-        ItemContent::Risk(risk) => risk
-            .pools
-            .is_empty()
-            .then(|| (CoverageGap::NoShoots, GapSubject::from(&**risk.object.item.subject()))),
+        ItemContent::Risk(risk) => {
+            let is_decided = item.fails || matches!(risk.decision, RiskDecision::Accepted(_));
+            (risk.pools.is_empty() && !is_decided)
+                .then(|| (CoverageGap::NoShoots, GapSubject::from(&**risk.object.item.subject())))
+        }
         ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
             .then(|| (CoverageGap::UnanalyzedField, GapSubject::Field(field.path.to_string()))),
         ItemContent::Hazard(_)

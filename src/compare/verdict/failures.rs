@@ -7,7 +7,7 @@ use super::coverage::find_gap;
 use super::edit_keys::EntryName;
 use super::releases::ReleaseTotals;
 use super::timeline::ShootId;
-use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
+use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
@@ -26,7 +26,7 @@ pub(crate) struct Failures {
     accepted: Consequences,
     /// The risks that are neither accepted nor a reason to fail, as in `diff`.
     open: Consequences,
-    /// The risks to Shoots that are not in the input.
+    /// The other risks to Shoots that are not in the input.
     potential: Consequences,
 }
 
@@ -47,6 +47,8 @@ pub(crate) enum FailureKind {
     Risk(RiskKind),
     /// An error that does not keep the API server from accepting the object.
     NewError,
+    /// A risk to Shoots that are not in the input.
+    UnseenRisk(RiskKind),
     /// The deployer does not apply an edit.
     NotApplied,
     /// Something that decides the result could not be checked.
@@ -56,7 +58,7 @@ pub(crate) enum FailureKind {
 impl FailureKind {
     /// Whether the change is known to be rejected or to harm a Shoot.
     fn is_harm(&self) -> bool {
-        !matches!(self, Self::NewError | Self::NotApplied | Self::Unknown(_))
+        !matches!(self, Self::NewError | Self::UnseenRisk(_) | Self::NotApplied | Self::Unknown(_))
     }
 
     fn deletes_cluster(&self) -> bool {
@@ -158,7 +160,11 @@ impl Failures {
         for item in direct.into_iter().chain(derived) {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
-                ItemContent::Risk(risk) if risk.pools.is_empty() => &mut failures.potential,
+                ItemContent::Risk(risk) if risk.pools.is_empty() => match risk.decision {
+                    RiskDecision::Accepted(_) => &mut failures.accepted,
+                    RiskDecision::Unaccepted if risk.is_known() => &mut failures.open,
+                    _ => &mut failures.potential,
+                },
                 ItemContent::Risk(_) | ItemContent::NodeRisk(_)
                     if item.category == Category::Risk =>
                 {
@@ -175,11 +181,15 @@ impl Failures {
             if let ItemContent::Risk(risk) = &item.content {
                 for effect in &risk.effects {
                     let is_later = risk.kind.is_update() && effect.risk.date.is_some();
-                    let key = (FailureKind::Risk(risk.kind), is_later);
+                    let kind = if risk.pools.is_empty() {
+                        FailureKind::UnseenRisk(risk.kind)
+                    } else {
+                        FailureKind::Risk(risk.kind)
+                    };
                     let cause = describe_cause(item, Some(effect), sources);
                     let scope =
                         FailureScope::for_risk(assessment.policy.landscape, effect.risk, cause);
-                    add_scope(consequences, key, scope);
+                    add_scope(consequences, (kind, is_later), scope);
                 }
             } else if let Some((gap, _)) = find_gap(item, sources) {
                 let kind = match gap {

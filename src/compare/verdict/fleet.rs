@@ -4,7 +4,7 @@ use super::{LandscapePolicy, RiskDecision};
 use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::compare::impact::find_potential_risk;
+use crate::compare::impact::find_expiration_risk;
 use crate::compare::plan::Comparison;
 
 /// Whether `note` is about a profile change that would fail if an unseen Shoot were affected.
@@ -15,7 +15,7 @@ pub(super) fn depends_on_unseen_shoots(
     policy: LandscapePolicy<'_>,
 ) -> bool {
     comparison.objects.iter().any(|object| {
-        let mut risks = object.impacts.iter().filter_map(find_potential_risk);
+        let mut risks = object.impacts.iter().filter_map(find_expiration_risk);
         object.item.subject_id() == note.subject_id()
             && describe_partial_fleet(object.item, sources).is_some()
             && risks.any(|risk| policy.decide(risk.risk(), &[]) == RiskDecision::Unaccepted)

@@ -154,7 +154,11 @@ impl AssessedItem<'_> {
     pub(crate) fn is_gap(&self) -> bool {
         match &self.content {
             ItemContent::Risk(risk) => {
+                let is_open = risk.decision == RiskDecision::Unaccepted && risk.is_known();
                 risk.pools.is_empty()
+                    && !(self.fails
+                        || is_open
+                        || matches!(risk.decision, RiskDecision::Accepted(_)))
                     && risk.effects.iter().all(|effect| effect.risk.release.is_none())
             }
             _ => {
@@ -214,7 +218,13 @@ impl<'a> Assessment<'a> {
         for unknown in &comparison.diagnostics.unknown {
             assessment.add_diagnostic(Category::Unknown, unknown.clone());
         }
+        let decided = policy.list_decided_profiles(comparison, matches!(exit, ExitPolicy::Gate));
         for question in comparison.open.iter().chain(assessment.risk_questions.clone()) {
+            if matches!(question.why, OpenReason::NoShoots { removed: false, .. })
+                && question.places.iter().all(|place| decided.contains(place))
+            {
+                continue;
+            }
             let category = if assessment.is_existing_duplicate(question) {
                 Category::Gap
             } else {
@@ -222,14 +232,8 @@ impl<'a> Assessment<'a> {
             };
             assessment.add(category, ItemContent::Question(question));
         }
-        let with_unseen_harm = assessment.add_unseen_harm();
         for note in &comparison.diagnostics.notes {
             let category = match note.kind {
-                DiagnosticKind::Gap(CoverageGap::PartialFleet)
-                    if with_unseen_harm.contains(&note.finding.subject_id()) =>
-                {
-                    continue;
-                }
                 DiagnosticKind::Gap(CoverageGap::PartialFleet)
                     if fleet::depends_on_unseen_shoots(
                         &note.finding,
@@ -259,6 +263,7 @@ impl<'a> Assessment<'a> {
         }
         assessment.add_objects();
         assessment.add_risks_and_changes(sources);
+        assessment.drop_fleet_notes();
         assessment.add_releases();
         assessment.summary.coverage = Some(Coverage::new(&assessment, sources));
         assessment.summary.unanalyzed_fields = assessment.list_unanalyzed_fields(sources);
@@ -307,12 +312,6 @@ impl<'a> Assessment<'a> {
     }
 
     fn add_item(&mut self, category: Category, gap: Option<CoverageGap>, content: ItemContent<'a>) {
-        if let ItemContent::Question(question) = &content
-            && matches!(question.why, OpenReason::NoShoots { .. })
-            && self.allows_missing(gap, &content)
-        {
-            self.summary.may_harm_others = true;
-        }
         let fails = match &content {
             ItemContent::Risk(risk) => {
                 self.exit.fails_on_risk(risk.kind, &risk.decision, &risk.pools)
@@ -386,6 +385,20 @@ impl<'a> Assessment<'a> {
         });
     }
 
+    /// A risk that fails for want of Shoots says more than a note that they are missing.
+    fn drop_fleet_notes(&mut self) {
+        let mut profiles = HashSet::new();
+        for item in self.items.iter().filter(|item| item.fails) {
+            if matches!(&item.content, ItemContent::Risk(risk) if risk.pools.is_empty()) {
+                profiles.extend(item.subject().cloned());
+            }
+        }
+        self.items.retain(|item| {
+            (item.category, item.gap) != (Category::Gap, Some(CoverageGap::PartialFleet))
+                || item.subject().is_none_or(|subject| !profiles.contains(subject))
+        });
+    }
+
     fn add_releases(&mut self) {
         let landscape = self.policy.landscape;
         for object in &self.comparison.objects {
@@ -418,7 +431,9 @@ impl<'a> Assessment<'a> {
         let mut at_risk = self.summary.count_shoots(&risks);
         for risk in risks::order_by_urgency(risks) {
             let category = match risk.decision {
-                RiskDecision::Unaccepted | RiskDecision::Denied => Category::Risk,
+                RiskDecision::Denied | RiskDecision::Unaccepted | RiskDecision::Unchecked => {
+                    Category::Risk
+                }
                 _ => Category::Accepted,
             };
             self.add(category, ItemContent::Risk(risk));

@@ -19,6 +19,8 @@ pub(crate) enum RiskDecision<'p> {
     Denied,
     /// The policy does not accept it.
     Unaccepted,
+    /// Its Shoots are not in the input, and the harm is unlikely or `allow-missing` has `shoots`.
+    Unchecked,
     /// A forced upgrade that is announced early enough.
     HasNotice,
     /// The risk is not listed in `fail-on`.
@@ -70,7 +72,7 @@ impl<'p> LandscapePolicy<'p> {
         Self { policy: policy.unwrap_or(&DEFAULT), landscape, now }
     }
 
-    /// `pools` is empty if the affected Shoots are not in the input.
+    /// Without `pools`, no entry of `accept` applies.
     pub(super) fn decide(self, risk: Risk, pools: &[AffectedPool<'_>]) -> RiskDecision<'p> {
         if risk.kind == RiskKind::ForcedUpgrade && self.has_notice(risk.date) {
             return RiskDecision::HasNotice;
@@ -95,7 +97,7 @@ impl<'p> LandscapePolicy<'p> {
     }
 
     /// Whether a date is more than `forced-upgrade-days` away. `None` is the next window.
-    pub(super) fn has_notice(self, date: Option<Time>) -> bool {
+    fn has_notice(self, date: Option<Time>) -> bool {
         let notice = i64::from(self.policy.forced_upgrade_days) * SECONDS_PER_DAY;
         date.is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
     }
@@ -111,7 +113,23 @@ impl<'p> LandscapePolicy<'p> {
         }
     }
 
+    /// Returns the reason for accepting a risk to the unknown users of the profile entry at `path`.
+    pub(super) fn find_entry_acceptance(self, kind: RiskKind, path: &str) -> Option<&'p str> {
+        let acceptance = self.policy.accept.iter().find(|entry| {
+            self.applies(entry, kind, "")
+                && entry
+                    .entries
+                    .as_ref()
+                    .is_none_or(|patterns| patterns.iter().any(|pattern| pattern.matches(path)))
+        });
+        acceptance.map(|entry| entry.reason.as_str())
+    }
+
     fn accepts(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {
+        entry.entries.is_none() && self.applies(entry, kind, shoot)
+    }
+
+    fn applies(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {
         // A Shoot that may be deleted may also lose its protection.
         let is_implied =
             kind == RiskKind::ProtectionRemoved && entry.risk == RiskKind::ShootRemoved.code();
@@ -140,9 +158,8 @@ impl<'p> ExitPolicy<'p> {
         pools: &[AffectedPool<'_>],
     ) -> bool {
         match (decision, self) {
-            (RiskDecision::Denied, _) => true,
-            (RiskDecision::Unaccepted, Self::Gate) => !pools.is_empty(),
-            (RiskDecision::Unaccepted, _) => self.rejects(kind),
+            (RiskDecision::Denied, _) | (RiskDecision::Unaccepted, Self::Gate) => true,
+            (RiskDecision::Unaccepted, _) => self.rejects(kind) && !pools.is_empty(),
             _ => false,
         }
     }

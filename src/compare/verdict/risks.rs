@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use super::causes::{CauseFinder, CauseId, RiskEffect};
 use super::removals::{RejectedRemovals, RemovalId};
 use super::risk_index::RiskIndex;
+use super::unseen_harm::name_entry;
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
@@ -13,6 +14,7 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::compare::impact::{
     AffectedPool, Impact, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
+    UnseenHarm,
 };
 use crate::compare::plan::{ChangeState, ChangedObject, Comparison, OpenQuestion};
 use crate::linter::rules::namespaced::invalid_overrides::is_invalid_override;
@@ -36,6 +38,18 @@ impl AssessedRisk<'_> {
     /// Whether it is a forced upgrade with enough notice, which the timeline states.
     pub(crate) fn is_scheduled(&self) -> bool {
         self.decision == RiskDecision::HasNotice && !self.pools.is_empty()
+    }
+
+    /// Whether it harms Shoots in the input, or any Shoot that uses its entry.
+    pub(crate) fn is_known(&self) -> bool {
+        !self.pools.is_empty()
+            || self.effects.iter().any(|effect| effect.risk.unseen == UnseenHarm::Known)
+    }
+
+    /// Lists the paths by which `check.accept` names its entries, if its Shoots are not in the input.
+    pub(crate) fn list_entry_paths(&self) -> impl Iterator<Item = String> {
+        let risks = self.effects.iter().map(|effect| effect.risk);
+        risks.filter(|risk| risk.pools.is_empty()).map(|risk| name_entry(self.object, risk))
     }
 
     /// The line of a changed flavor or provider image is more precise than that of its version.
@@ -199,7 +213,11 @@ impl<'a> RiskAssessor<'a> {
             }
             let is_routine = |pool| assessed.index.is_routine(object, change, pool);
             let is_stated = match change.pools.as_slice() {
-                [] => !risks.is_empty(),
+                // Without Shoots, a risk does not say which image replaces which.
+                [] => {
+                    !risks.is_empty()
+                        && (change.entry.is_some() || change.kind() == ImpactKind::NoArtifact)
+                }
                 pools => !pools.iter().any(is_routine),
             };
             let category = match denied {
@@ -236,10 +254,12 @@ impl<'a> RiskAssessor<'a> {
         let mut causes = CauseFinder::new(position, object);
         let keyed = risks.into_iter().map(|pending| {
             let risk = pending.effect.risk;
-            let decision = if self.exit.rejects(risk.kind) {
+            let decision = if self.exit.rejects(risk.kind) && !risk.pools.is_empty() {
                 RiskDecision::Unaccepted
             } else if pending.is_denied {
                 RiskDecision::Denied
+            } else if risk.pools.is_empty() {
+                self.policy.decide_without_shoots(object, risk)
             } else {
                 self.policy.decide(risk.risk(), &risk.pools)
             };

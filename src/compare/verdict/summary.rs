@@ -51,8 +51,6 @@ pub(crate) struct Summary {
     /// The Shoots with a risk that is not accepted.
     pub shoots_at_risk: usize,
     pub blocked_shoots: usize,
-    /// Whether a risk concerns Shoots that are not in the input.
-    pub may_harm_others: bool,
     pub hazards: HazardTotals,
     /// The most certain one, with the kind and name of its object.
     pub side_effect: Option<(SideEffect, String)>,
@@ -153,7 +151,6 @@ impl Summary {
                 blocked.extend(shoots.clone());
             }
             if risk.decision <= RiskDecision::Unaccepted {
-                self.may_harm_others |= risk.pools.is_empty();
                 at_risk.extend(shoots);
             }
         }
@@ -177,7 +174,6 @@ impl Summary {
         self.has_known_risk |= other.has_known_risk;
         self.shoots_at_risk += other.shoots_at_risk;
         self.blocked_shoots += other.blocked_shoots;
-        self.may_harm_others |= other.may_harm_others;
         self.hazards.merge(&other.hazards);
         self.side_effect =
             self.side_effect.take().into_iter().chain(other.side_effect.clone()).min();

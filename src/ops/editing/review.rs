@@ -109,8 +109,7 @@ impl EditedFiles {
         } else if depends_on_unread_input(&assessment, sources) {
             Some(EditObstacle::UnreadInput)
         } else {
-            let shoots = find_broken_maintenance(&assessment).unwrap_or_default();
-            (!shoots.is_empty()).then_some(EditObstacle::BreaksMaintenance)
+            find_broken_maintenance(&assessment).map(|_| EditObstacle::BreaksMaintenance)
         };
         (assessment, obstacle)
     }
@@ -150,6 +149,7 @@ pub(crate) fn find_broken_maintenance(assessment: &Assessment<'_>) -> Option<BTr
     let mut shoots = None;
     for item in &assessment.items {
         if let (Category::Risk, ItemContent::Risk(risk)) = (item.category, &item.content)
+            && risk.is_known()
             && breaks_maintenance(risk.kind)
         {
             let names = risk.pools.iter().map(name);

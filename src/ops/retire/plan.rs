@@ -224,7 +224,7 @@ fn add_assessment<'a>(plan: Retirement<'a>, assessment: Option<&Assessment<'a>>)
     let failing = find_broken_maintenance(assessment);
     let breaks_maintenance = failing.is_some();
     let failing_shoots: Vec<_> = failing.into_iter().flatten().collect();
-    let needs_force = !failing_shoots.is_empty()
+    let needs_force = breaks_maintenance
         || !plan.new_errors().is_empty()
         || find_rejections(assessment).next().is_some();
     let diff = Some(assessment.comparison);

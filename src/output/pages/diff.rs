@@ -92,7 +92,7 @@ pub(crate) fn render_diff_page(
         sections.push(PageSection::new("combinations", heading, body));
     }
     sections.extend(calendar_sections(calendars, quiet));
-    let closing = report.closing_lines().chain([&report.hint]);
+    let closing = report.closing_lines().chain([&report.hint]).chain(&report.acceptances);
     let closing: Vec<&String> = closing.filter(|line| !line.is_empty()).collect();
     if !quiet && !closing.is_empty() {
         let body = html! { @for line in closing { p { (render_message(line)) } } };

@@ -1,18 +1,13 @@
 //! Renders what `cpcap check` will report for an edit.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use crate::base::config::risk::RiskKind;
 use crate::base::limit::Limit;
-use crate::base::model::object::qualified_name;
-use crate::base::model::time::{SECONDS_PER_DAY, Time};
-use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
 use crate::compare::impact::ReleaseEffect;
 use crate::compare::verdict::{Assessment, Category, Failures, ItemContent};
 use crate::gardener::flavor_map::losses::Loss;
 use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
+use crate::output::views::acceptances::propose_acceptances;
 use crate::output::views::diff::CheckOutcome;
 use crate::output::views::diff::summarize_cause;
 use crate::output::views::diff::{ChangeReport, ReportExtent, ReportStatus};
@@ -20,11 +15,6 @@ use crate::output::views::diff::{ChangeReport, ReportExtent, ReportStatus};
 /// Introduces [`EditReview::accept_entries`].
 pub(crate) const ACCEPT_HELP: &str =
     "help: if this is intended, add to the list `check.accept` in .cpcap.yaml:";
-
-/// How long a proposed `accept` entry is valid: enough to merge the edit.
-const ACCEPT_DAYS: i64 = 30;
-/// Above this number, a proposed entry names namespaces instead of Shoots.
-const MAX_ACCEPTED_NAMES: usize = 20;
 
 /// How much of the report is shown. Each level includes the previous one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -128,7 +118,10 @@ impl EditReview {
             ),
             status: outcome.status(),
             accept_entries: match summary.count(Category::Error) {
-                0 => propose_accept_entries(assessment, reason),
+                0 => propose_acceptances(assessment, reason)
+                    .iter()
+                    .map(|entry| format!("- {entry}"))
+                    .collect(),
                 _ => Vec::new(),
             },
             report,
@@ -192,49 +185,4 @@ fn is_problem(section: Category) -> bool {
             | Category::Gap
             | Category::Accepted
     )
-}
-
-fn propose_accept_entries(assessment: &Assessment<'_>, reason: &str) -> Vec<String> {
-    let mut shoots: BTreeMap<RiskKind, BTreeSet<(&str, &str)>> = BTreeMap::new();
-    for item in assessment.items.iter().filter(|item| item.fails) {
-        let (kind, pools) = match &item.content {
-            ItemContent::Risk(risk) => (risk.kind, &risk.pools),
-            ItemContent::NodeRisk(node) => (node.risk.kind(), &node.pools),
-            _ => continue,
-        };
-        let names = pools.iter().map(|pool| (pool.namespace, pool.shoot));
-        shoots.entry(kind).or_default().extend(names);
-    }
-    let policy = assessment.policy;
-    let until = Time::from_unix(policy.now.unix().saturating_add(ACCEPT_DAYS * SECONDS_PER_DAY));
-    let format_entry = |(kind, shoots): (RiskKind, BTreeSet<(&str, &str)>)| {
-        let mut fields = vec![format!("risk: {}", kind.code())];
-        let landscape = policy.landscape.map(format_scalar);
-        fields.extend(landscape.map(|name| format!("landscape: {name}")));
-        fields.extend(format_patterns(&shoots).map(|list| format!("shoots: [{list}]")));
-        fields.push(format!("until: {}", until.date()));
-        fields.push(format!("reason: {}", format_scalar(reason)));
-        format!("- {{{}}}", fields.join(", "))
-    };
-    shoots.into_iter().map(format_entry).collect()
-}
-
-/// Lists the Shoots, or else their namespaces. Returns `None` if even those are too many.
-fn format_patterns(shoots: &BTreeSet<(&str, &str)>) -> Option<String> {
-    let is_short = shoots.len() <= MAX_ACCEPTED_NAMES;
-    let patterns: BTreeSet<String> = shoots
-        .iter()
-        .map(|(namespace, name)| qualified_name(namespace, if is_short { name } else { "*" }))
-        .map(|pattern| format_scalar(&pattern))
-        .collect();
-    (patterns.len() <= MAX_ACCEPTED_NAMES).then(|| Vec::from_iter(patterns).join(", "))
-}
-
-/// Formats a string for a YAML flow collection.
-fn format_scalar(text: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || " ./-*".contains(c);
-    if text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.chars().all(is_plain) {
-        return text.to_owned();
-    }
-    format!("'{}'", escape_line(text).replace('\'', "''"))
 }

@@ -1,5 +1,6 @@
 //! Renders command results as text, Markdown, CSV and JSON, with one module per command.
 
+mod acceptances;
 pub(crate) mod add;
 mod artifact_name;
 pub(crate) mod check;

@@ -21,7 +21,7 @@ const POLICY_KEYS: [&str; 8] = [
 ];
 /// Stands for the risks that fail by default, in `fail-on`.
 pub(super) const DEFAULT_RISKS: &str = "default";
-const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
+const ACCEPTANCE_KEYS: [&str; 6] = ["risk", "reason", "landscape", "shoots", "entries", "until"];
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,6 +91,9 @@ pub struct AcceptedRisk {
     pub landscape: Option<String>,
     /// Restricts the entry to Shoots whose name or `namespace/name` matches a pattern.
     pub shoots: Option<Vec<glob::Pattern>>,
+    /// Restricts the entry to the profile entries whose path matches a pattern, and to Shoots that are
+    /// not in the input.
+    pub entries: Option<Vec<glob::Pattern>>,
     /// The last day on which the entry applies.
     pub until: Option<Time>,
 }
@@ -241,6 +244,7 @@ impl ConfigParser<'_, '_> {
                         .extend(name.map(|name| Spanned::new(name, self.tree.span(node))));
                 }
                 "shoots" => accepted.shoots = Some(self.shoot_patterns(node, &path)),
+                "entries" => accepted.entries = Some(self.entry_patterns(node, &path)),
                 _ => {
                     accepted.until =
                         self.parsed(node, &path, "a date such as 2027-01-31", |text| {
@@ -250,7 +254,18 @@ impl ConfigParser<'_, '_> {
             }
         }
         self.require(item, field, &["risk", "reason"]);
+        if accepted.shoots.is_some() && accepted.entries.is_some() {
+            self.problem(self.tree.span(item), field, "expected `shoots` or `entries`, found both");
+        }
         accepted
+    }
+
+    fn entry_patterns(&mut self, list: NodeId, field: &str) -> Vec<glob::Pattern> {
+        let expected = "a pattern such as aws/kubernetes/1.34.3";
+        let patterns = self.list_items(list, field).into_iter().filter_map(|(item, path)| {
+            self.parsed(item, &path, expected, |text| glob::Pattern::new(text).ok())
+        });
+        patterns.collect()
     }
 
     fn shoot_patterns(&mut self, list: NodeId, field: &str) -> Vec<glob::Pattern> {

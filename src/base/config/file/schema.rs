@@ -214,6 +214,9 @@ struct AcceptedRiskSchema {
     landscape: Option<String>,
     /// Restricts the entry to Shoots whose name or `namespace/name` matches a glob.
     shoots: Option<Vec<String>>,
+    /// Restricts the entry to profile entries whose Shoots are not in the input. Each item is a glob
+    /// for a path such as `aws/kubernetes/1.34.3`.
+    entries: Option<Vec<String>>,
     /// The last day on which the entry applies.
     until: Option<String>,
 }

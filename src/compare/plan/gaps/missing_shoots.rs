@@ -1,40 +1,42 @@
-//! Marks profile changes whose harm cannot be assessed, because the input has no Shoots.
+//! Gives a profile the risks of its edits if the input has no Shoots, whose forecasts would show them.
 
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
+use crate::base::config::risk::RiskKind;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::compare::impact::{Impact, ReleaseImpact, ShootRisk, find_potential_risk, merge_risks};
-use crate::compare::plan::ChangedObject;
+use crate::base::revisions::Revisions;
+use crate::compare::impact::{
+    Impact, ImpactEntry, ImpactEntryKind, ReleaseImpact, ShootRisk, UnseenHarm,
+    list_potential_risks, merge_risks,
+};
 use crate::compare::plan::results::diagnostics::Diagnostic;
+use crate::compare::plan::{ChangeState, ChangedObject};
 
 /// The code of the note.
-pub(crate) const NO_SHOOTS: &str = "input/no-shoots";
+const NO_SHOOTS: &str = "input/no-shoots";
 
-/// If `revision` has no Shoots of a profile, adds the risks that any Shoot would have, and returns
-/// a note about them.
+/// If the input has no Shoots of a profile, adds the risks that any Shoot would have, and returns a
+/// note about them. Otherwise the Shoots decide, and only their risks remain.
 pub(crate) fn add_potential_risks(
     object: &mut ChangedObject<'_>,
-    revision: &Snapshot<'_>,
+    snapshots: &Revisions<Snapshot<'_>>,
 ) -> Option<Diagnostic> {
-    object.profile.as_ref()?;
-    let find_risk = |change| {
-        let mut risk = find_potential_risk(change)?;
-        if let Some(release) =
-            object.releases.iter().find(|release| ends_upgrade_path(release, change))
-        {
-            risk.attribute_to(release.clone());
-        }
-        Some(risk)
-    };
-    let mut risks = merge_risks(object.impacts.iter().filter_map(find_risk));
-    risks.extend(object.releases.iter().filter_map(ShootRisk::for_release));
-    if risks.is_empty() && object.impacts.is_empty() {
+    let is_removed = object.state == ChangeState::Removed && !object.is_shoot();
+    if object.profile.is_none() && !is_removed {
         return None;
     }
-    object.lacks_shoots = !revision.has_shoots(object.item);
-    if risks.is_empty() || !object.lacks_shoots {
+    let mut risks = list_risks(object);
+    risks.extend(object.risks.extract_if(.., |risk| risk.pools.is_empty()));
+    if risks.is_empty() || snapshots.new.has_shoots(object.item) {
+        return None;
+    }
+    // A change that removes the last Shoots shows what they used.
+    if snapshots.old.has_shoots(object.previous.unwrap_or(object.item)) {
+        risks.retain(|risk| risk.unseen != UnseenHarm::Possible);
+    }
+    if risks.is_empty() {
         return None;
     }
     object.releases.retain(|release| {
@@ -56,6 +58,39 @@ pub(crate) fn add_potential_risks(
         )
     };
     Some(Diagnostic { finding, kind: DiagnosticKind::NoShoots })
+}
+
+fn list_risks<'a>(object: &ChangedObject<'a>) -> Vec<ShootRisk<'a>> {
+    let Some(profile) = &object.profile else {
+        // An error describes the removal of a profile that something in the input refers to.
+        if object.is_removed_in_use() {
+            return Vec::new();
+        }
+        let entry = ImpactEntry::new(ImpactEntryKind::Profile, object.item.object.qualified());
+        let effect = format!("profile {entry} is removed");
+        let risk = ShootRisk::for_entry(RiskKind::Unavailable, UnseenHarm::Possible, entry, effect);
+        return vec![ShootRisk { place: Some(object.item.name_at()), ..risk }];
+    };
+    let mut risks = Vec::new();
+    for change in &object.impacts {
+        for mut risk in list_potential_risks(change, profile) {
+            if let Some(release) =
+                object.releases.iter().find(|release| ends_upgrade_path(release, change))
+            {
+                risk.attribute_to(release.clone());
+            }
+            risks.push(risk);
+        }
+    }
+    // No Shoot uses a new project.
+    let is_new = object.state == ChangeState::Added;
+    for mut risk in object.releases.iter().filter_map(ShootRisk::for_release) {
+        if is_new {
+            risk.unseen = UnseenHarm::Unlikely;
+        }
+        risks.push(risk);
+    }
+    merge_risks(risks)
 }
 
 /// Whether `change` is the loss of an upgrade path for the machine types that a release lacks.

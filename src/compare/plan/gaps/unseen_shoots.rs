@@ -15,7 +15,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    Impact, ImpactCause, ImpactEntryKind, ImpactKind, find_potential_risk,
+    Impact, ImpactCause, ImpactEntryKind, ImpactKind, UnseenHarm, find_expiration_risk,
 };
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
@@ -119,7 +119,7 @@ pub(crate) fn find_unseen_users<'a>(
         {
             let effect = "the change may put Shoots of other projects at risk";
             gaps.unknown.push(report(effect));
-        } else if changes.iter().copied().find_map(find_potential_risk).is_some() {
+        } else if changes.iter().copied().find_map(find_expiration_risk).is_some() {
             let effect = "Shoots of other projects may run a version that will now expire";
             gaps.notes.push(report(effect));
         } else {
@@ -137,12 +137,16 @@ pub(crate) fn select_release_impacts<'a>(
     revisions: &ComparedRevisions<'a>,
     rejections: &[Finding],
 ) {
-    if object.releases.is_empty() && object.losses.is_empty() {
+    if object.is_shoot() {
         return;
     }
     if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
         object.releases.clear();
+        object.risks.retain(|risk| !risk.pools.is_empty() || risk.unseen != UnseenHarm::Known);
         object.losses = object.list_losses_of(&LossOwner::PairRule).into_iter().cloned().collect();
+    }
+    if object.releases.is_empty() {
+        return;
     }
     let profile =
         pairs.iter().filter_map(ObjectPair::item).find(|item| object.item.is_same_object(item));
@@ -186,7 +190,7 @@ fn may_harm_users(impact: &Impact<'_>) -> bool {
         | ImpactKind::Flavor
         | ImpactKind::Artifact => true,
         ImpactKind::Changed => impact.list() != Some(ImpactEntryKind::Limit),
-        _ => find_potential_risk(impact)
+        _ => find_expiration_risk(impact)
             .is_some_and(|risk| risk.kind != RiskKind::ForcedUpgrade || risk.date.is_none()),
     }
 }

@@ -81,8 +81,6 @@ pub struct ChangedObject<'a> {
     pub(crate) hazards: Option<ShootHazards<'a>>,
     /// Whether the node plan has an entry for the modification of this object.
     pub(crate) affects_nodes: bool,
-    /// Whether it is an edited profile, and the input has no Shoots from its landscape.
-    pub(crate) lacks_shoots: bool,
     /// The source line of the object's name, if that is in rendered text.
     pub(crate) origin: Option<Place>,
 }
@@ -123,7 +121,6 @@ impl<'a> ChangedObject<'a> {
             other_edits: Vec::new(),
             hazards: None,
             affects_nodes: false,
-            lacks_shoots: false,
             origin: None,
         }
     }

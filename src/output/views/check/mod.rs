@@ -14,6 +14,7 @@ use crate::compare::plan::DryRunResult;
 use crate::compare::verdict::{Assessment, Failures, Summary};
 use crate::linter::lint::LintOutcome;
 use crate::output::findings::FindingFormat;
+use crate::output::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
 use crate::output::views::diff::{
     self, ChangeMatrix, CheckOutcome, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
 };
@@ -44,6 +45,8 @@ pub(crate) struct CheckReport {
     entries: Vec<ReportEntry>,
     matrices: Vec<ChangeMatrix>,
     failures: Failures,
+    /// The items of `check.accept` for the failing risks whose Shoots are not in the input.
+    acceptances: Vec<String>,
     fleets: Vec<LandscapeFleet>,
     results: Vec<LandscapeResult>,
     landscapes: Vec<json::LandscapeJson>,
@@ -93,6 +96,12 @@ impl CheckReport {
         self.fleets.push(LandscapeFleet { landscape: name.unwrap_or_default().to_owned(), counts });
         self.entries.extend(entries);
         self.failures.merge(failures);
+        let items = assessment.list_shown(false);
+        self.acceptances.extend(propose_entry_acceptances(
+            assessment.policy,
+            items,
+            UNKNOWN_REASON,
+        ));
         self.matrices.extend(diff::list_matrices(assessment, sources));
         self.findings.extend(diff::list_findings(assessment, sources));
         self.reviews.extend(diff::list_review_findings(assessment));

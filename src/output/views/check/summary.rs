@@ -73,13 +73,19 @@ impl CheckReport {
             coverage,
             summary,
             plan: self.describe_plan().unwrap_or_default(),
-            hint: self.hint().unwrap_or_default(),
+            hint: String::new(),
+            acceptances: Vec::new(),
             title: match names.as_slice() {
                 [] => format!("Changes since {}", self.base),
                 names => format!("Changes in {} since {}", join_with_and(names), self.base),
             },
             matrices: self.matrices.clone(),
         };
+        // Errors have to be fixed first.
+        if self.summary.verdict() != Verdict::Rejected {
+            report.hint = self.hint().unwrap_or_default();
+            report.acceptances = self.acceptances.iter().map(|item| format!("- {item}")).collect();
+        }
         if !self.expand {
             report.drop_repetitions();
         }
@@ -225,32 +231,34 @@ impl CheckReport {
         [total].into_iter().chain(versions).collect()
     }
 
-    /// Shows how to accept the failing risks, unless there are errors to fix first.
+    /// Shows how to accept the failing risks. The acceptances of entries follow it.
     fn hint(&self) -> Option<String> {
         let failing = self.findings.iter().filter(|finding| finding.fails);
         let risks = group_by_key(
             failing.filter_map(|finding| Some((finding.risk?.code(), &finding.shoots))),
         );
         let (first, _) = risks.first()?;
-        let entries = risks.iter().map(|(risk, lists)| {
+        let entries = risks.iter().filter_map(|(risk, lists)| {
             if *risk == RiskKind::StageSkipped.code() {
-                return format!("`{{risk: {risk}, until: DATE, reason: TEXT}}`");
+                return Some(format!("`{{risk: {risk}, until: DATE, reason: TEXT}}`"));
             }
             let names = lists.iter().flat_map(|shoots| shoots.iter().map(String::as_str));
             let shoot = match Vec::from_iter(names.collect::<BTreeSet<_>>()) {
-                names if (1..=MAX_ACCEPTED_NAMES).contains(&names.len()) => names.join(", "),
+                names if names.is_empty() => return None,
+                names if names.len() <= MAX_ACCEPTED_NAMES => names.join(", "),
                 _ => "NAMESPACE/NAME".to_owned(),
             };
-            format!("`{{risk: {risk}, shoots: [{shoot}], until: DATE, reason: TEXT}}`")
+            Some(format!("`{{risk: {risk}, shoots: [{shoot}], until: DATE, reason: TEXT}}`"))
         });
-        let entries: Vec<String> = entries.collect();
-        (self.summary.verdict() != Verdict::Rejected).then(|| {
-            format!(
-                "See `cpcap explain {first}`. To accept an intended risk, add it to the list \
-                 `check.accept` in .cpcap.yaml: {}",
-                entries.join(", ")
-            )
-        })
+        let mut entries: Vec<String> = entries.collect();
+        let mut hint = format!("See `cpcap explain {first}`.");
+        if !self.acceptances.is_empty() {
+            hint += " To see which Shoots are affected, use --live or --stored.";
+            entries.extend((!entries.is_empty()).then(|| "and:".to_owned()));
+        }
+        hint += " To accept an intended risk, add it to the list `check.accept` in .cpcap.yaml: ";
+        hint += &entries.join(", ");
+        Some(hint.trim_end().to_owned())
     }
 
     fn totals(&self, status: ReportStatus) -> String {

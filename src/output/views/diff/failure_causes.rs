@@ -15,10 +15,9 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{ChangeValue, Impact, ImpactCause, ImpactKind, Lifecycle};
-use crate::compare::plan::NO_SHOOTS;
 use crate::compare::plan::{ChangedObject, OpenQuestion, OpenReason};
 use crate::compare::verdict::{
-    AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect, name_subject,
+    AssessedItem, AssessedRisk, Category, ItemContent, RiskDecision, RiskEffect, name_subject,
 };
 use crate::linter::rules;
 
@@ -56,10 +55,9 @@ pub(crate) fn summarize_cause<'a>(
 
 fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
     let summary = finding.summary();
-    // Without Shoots, the summary names the edited entry.
-    if finding.subject.kind.is_some() && finding.rule != NO_SHOOTS {
+    if finding.subject.kind.is_some() {
         format!("for {}, {summary}", name_subject(&finding.subject))
-    } else if is_about_repository(finding) || finding.rule == NO_SHOOTS {
+    } else if is_about_repository(finding) {
         summary.to_owned()
     } else {
         format!("at {}, {summary}", shorten_path(&sources.place_of(finding.place)))
@@ -102,7 +100,11 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
     let cause = effect.changes.first().and_then(|change| change.causes.first().copied());
     let entry = risk.entries.first().map(ToString::to_string);
     match (risk.kind, &entry, &risk.short_reason) {
-        (RiskKind::NoArtifact, Some(entry), _) if !risk.pools.is_empty() => {
+        // With enough notice, the new date is all there is to say.
+        _ if risk.pools.is_empty() && assessed.decision != RiskDecision::HasNotice => {
+            return risk.short_reason.clone().unwrap_or_else(|| risk.effect.clone());
+        }
+        (RiskKind::NoArtifact, Some(entry), _) => {
             let regions = collect_distinct(risk.pools.iter().map(|pool| pool.region));
             let regions = join_truncated(&regions, 1, 2);
             return format!("`providerConfig` has no matching image of {entry} in {regions}");

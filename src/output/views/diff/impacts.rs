@@ -2,7 +2,7 @@
 
 use super::flavors::{describe_flavor_effect, describe_flavor_transition};
 use super::messages::{
-    MAX_NAMES, artifact_transition, entry_noun, format_transition, name_list, remaining_references,
+    MAX_NAMES, artifact_transition, format_transition, name_list, remaining_references,
     value_transition,
 };
 use super::siblings::CombinedChange;
@@ -64,7 +64,7 @@ impl<'a> ChangeDescription<'a> {
             }
             (ImpactDetail::Changed, Some(ImpactEntryKind::AutoUpdate)) => self.automatic_updates(),
             (ImpactDetail::Changed, Some(list)) => {
-                format!("{}: {}{}", entry_noun(list), self.values(), self.version_step())
+                format!("{}: {}{}", list.noun(), self.values(), self.version_step())
             }
             _ => self.difference(),
         };
@@ -579,7 +579,7 @@ pub(crate) fn describe_stages(stages: &[(Time, String)]) -> String {
 }
 
 pub(crate) fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
-    let noun = entry_noun(entry.list).to_owned() + if count > 1 { "s" } else { "" };
+    let noun = entry.list.noun().to_owned() + if count > 1 { "s" } else { "" };
     match (entry.list, entry.of, &*entry.name) {
         (_, "", "") => format!("{noun} without a readable name"),
         (_, parent, "") => format!("{noun} of {parent} without a readable name"),

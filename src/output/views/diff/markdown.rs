@@ -30,10 +30,16 @@ impl ChangeReport {
         let mut out = format!("### {icon} {}\n\n**{}**\n", self.command, escape(&self.headline));
         let totals: Vec<&str> = self.closing_lines().map(String::as_str).collect();
         let mut closing = String::new();
-        for line in [&self.hint, &totals.join(". ")] {
-            if !line.is_empty() {
-                closing += &format!("\n{}\n", escape(line));
-            }
+        if !self.hint.is_empty() {
+            closing += &format!("\n{}\n", escape(&self.hint));
+        }
+        match escape_runner_commands(self.acceptances.join("\n")) {
+            items if items.is_empty() => {}
+            items if items.len() > LIMIT / 4 => closing += "\nThe text report has the items.\n",
+            items => closing += &format!("\n```yaml\n{items}\n```\n"),
+        }
+        if !totals.is_empty() {
+            closing += &format!("\n{}\n", escape(&totals.join(". ")));
         }
         let sections = self.sections();
         // Share the remaining space, so that many errors cannot push out the risks.

@@ -9,7 +9,7 @@ use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder
 use crate::analysis::messages::{self, join_with_and, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
-use crate::compare::impact::{AffectedPool, Impact, ImpactEntryKind};
+use crate::compare::impact::{AffectedPool, Impact};
 use crate::compare::plan::{
     ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason,
 };
@@ -243,27 +243,6 @@ pub(super) fn list_shoots<'a>(
         (name, names.filter(|name| !name.is_empty()).collect())
     });
     shoots.collect()
-}
-
-pub(crate) fn entry_noun(list: ImpactEntryKind) -> &'static str {
-    match list {
-        ImpactEntryKind::KubernetesVersion => "Kubernetes version",
-        ImpactEntryKind::MachineImage => "machine image",
-        ImpactEntryKind::ImageVersion => "image version",
-        ImpactEntryKind::MachineType => "machine type",
-        ImpactEntryKind::VolumeType => "volume type",
-        ImpactEntryKind::Region => "region",
-        ImpactEntryKind::Zone => "zone",
-        ImpactEntryKind::Limit => "limit",
-        ImpactEntryKind::Capability => "capability",
-        ImpactEntryKind::WorkerPool => "worker pool",
-        ImpactEntryKind::Profile => "profile",
-        ImpactEntryKind::Architecture => "architecture",
-        ImpactEntryKind::AutoUpdate => "automatic updates",
-        ImpactEntryKind::Volume => "volume size",
-        ImpactEntryKind::AccessRestriction => "access restriction",
-        ImpactEntryKind::Setting => "setting",
-    }
 }
 
 /// `this also causes 3 errors, 1 risk and 2 other effects (use --expand)`.

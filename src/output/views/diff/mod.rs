@@ -48,7 +48,6 @@ pub(crate) use impacts::describe_entry;
 pub(crate) use json::DiffReport;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub(crate) use merge::merge_entries;
-pub(crate) use messages::entry_noun;
 pub(crate) use messages::format_transition;
 pub(crate) use nodes::{describe_node_counts, describe_totals, list_shoot_names};
 pub(crate) use releases::describe_release;

@@ -50,6 +50,8 @@ pub(crate) struct ChangeReport {
     pub plan: String,
     /// How to proceed. May be empty.
     pub hint: String,
+    /// YAML list items that follow the hint. They are not wrapped, so that they can be pasted.
+    pub acceptances: Vec<String>,
     /// The title of the HTML page.
     pub title: String,
     /// Tables that only the HTML page shows.
@@ -106,6 +108,7 @@ impl ChangeReport {
                 .collect(),
             plan: String::new(),
             hint: String::new(),
+            acceptances: Vec::new(),
             title: summary::page_title(&assessment.comparison.objects, sources),
             matrices: list_matrices(assessment, sources),
         }

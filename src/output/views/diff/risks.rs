@@ -27,6 +27,7 @@ use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
     unite_pools,
 };
+use crate::output::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
 
 /// Up to this many further effects are all listed.
 const MAX_EFFECTS: usize = 2;
@@ -45,11 +46,11 @@ enum GroupKey<'a> {
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let risks = context.items().filter_map(|item| match &item.content {
         ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
-            Some(((item.category, risk.cause), (risk, item.fails)))
+            Some(((item.category, item.is_gap(), risk.cause), (risk, item.fails)))
         }
         _ => None,
     });
-    let causes = group_by_key(risks).into_iter().map(|((category, cause), risks)| {
+    let causes = group_by_key(risks).into_iter().map(|((category, is_gap, cause), risks)| {
         let AssessedRisk { object, edit, .. } = *risks[0].0;
         let key = match edit.and_then(SiblingKey::new) {
             _ if context.expand || object.is_shoot() => GroupKey::Cause(cause),
@@ -59,16 +60,21 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             }
             _ => GroupKey::Cause(cause),
         };
-        ((category, key), risks)
+        ((category, is_gap, key), risks)
     });
     let mut entries = Vec::new();
-    for ((category, key), mut causes) in group_by_key(causes) {
+    for ((category, is_gap, key), mut causes) in group_by_key(causes) {
         if causes.len() > MAX_UNGROUPED || matches!(key, GroupKey::Availability(_)) {
             causes = vec![causes.concat()];
         }
         for risks in causes {
             let (risks, fails): (Vec<_>, Vec<_>) = risks.into_iter().unzip();
-            entries.push(describe_risks(context, category, &risks).failing(fails.contains(&true)));
+            let mut entry =
+                describe_risks(context, category, &risks).failing(fails.contains(&true));
+            if is_gap {
+                entry.marker = EntryMarker::Unknown;
+            }
+            entries.push(entry);
         }
     }
     entries
@@ -88,7 +94,16 @@ pub(super) fn build_finding<'a>(
         anchor: build_anchor(effect),
         ..object_finding("check/risk", risk.object.item, place, message)
     };
-    ReportFinding::for_risk(item, risk.kind, &risk.pools, finding)
+    let mut reported = ReportFinding::for_risk(item, risk.kind, &risk.pools, finding);
+    if let Some(help) = &mut reported.finding.help {
+        for acceptance in
+            propose_entry_acceptances(context.assessment.policy, [item], UNKNOWN_REASON)
+        {
+            *help =
+                format!("{help} To accept it, add to `check.accept` in .cpcap.yaml: {acceptance}");
+        }
+    }
+    reported
 }
 
 /// Describes `risks`, whose causes are the same or siblings. There is at least one.
@@ -135,9 +150,6 @@ fn describe_risks<'a>(
     entry.add_detail("overrides", describe_overrides(&object.projects, &edits, context.expand));
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
-        if effects.iter().all(|effect| effect.risk.release.is_none()) {
-            entry.marker = EntryMarker::Unknown;
-        }
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
         entry.add_detail("affects", Some(unknown.to_owned()));
     } else if !object.is_shoot() {
@@ -338,7 +350,7 @@ pub(super) fn describe_acceptance(
     decision: &RiskDecision<'_>,
 ) -> Option<String> {
     Some(match decision {
-        RiskDecision::Denied | RiskDecision::Unaccepted => return None,
+        RiskDecision::Denied | RiskDecision::Unaccepted | RiskDecision::Unchecked => return None,
         RiskDecision::HasNotice => {
             let days = context.assessment.policy.policy.forced_upgrade_days;
             format!("more than {days} days' notice")

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::availability::{changes_availability, describe_availability};
-use super::messages::{MAX_NAMES, entry_noun, value_transition};
+use super::messages::{MAX_NAMES, value_transition};
 use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::revisions::Revisions;
@@ -130,7 +130,7 @@ fn describe_property_edits(siblings: &[&Impact<'_>]) -> Option<String> {
     if siblings.iter().all(is_same) {
         return None;
     }
-    let entries = pluralize(siblings.len(), entry_noun(first.list()?));
+    let entries = pluralize(siblings.len(), first.list()?.noun());
     let examples = siblings.iter().take(MAX_EXAMPLES).filter_map(|change| {
         Some(format!("{} ({})", change.entry.as_ref()?, value_transition(change)))
     });

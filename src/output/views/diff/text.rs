@@ -30,6 +30,9 @@ impl ChangeReport {
         if !self.hint.is_empty() {
             out.remark(|out| {
                 out.paragraph(0, StyledText::prose(&self.hint));
+                for acceptance in &self.acceptances {
+                    out.line(["  ", acceptance.as_str()]);
+                }
                 out.blank();
             });
         }

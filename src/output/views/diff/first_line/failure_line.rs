@@ -82,6 +82,10 @@ pub(super) fn describe_consequence(
             return Vec::from_iter(shoots.iter().map(describe)).into();
         }
         FailureKind::Risk(kind) => return describe_timed_risk(*kind, scope, &shoots),
+        FailureKind::UnseenRisk(_) => {
+            return vec![format!("{}; no Shoots were given", scope.cause), scope.cause.clone()]
+                .into();
+        }
         FailureKind::Rejected => {
             let is = if scope.objects.len() > 1 { "are" } else { "is" };
             let effects = [

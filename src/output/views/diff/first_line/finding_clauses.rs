@@ -106,14 +106,11 @@ fn add_risks(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
     if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
         clauses.add(Topic::AcceptedRisk, [describe_consequence(kind, scope, outcome.entries)]);
     }
-    if let count @ 1.. = outcome.summary.shoots_at_risk {
-        let wordings = match outcome.failures.most_important_open() {
-            Some((kind, scope)) => describe_consequence(kind, scope, outcome.entries),
-            None => {
-                Wordings::from(format!("the change puts {} at risk", pluralize(count, "Shoot")))
-            }
-        };
-        clauses.add(Topic::Effect, [wordings]);
+    if let Some((kind, scope)) = outcome.failures.most_important_open() {
+        clauses.add(Topic::Effect, [describe_consequence(kind, scope, outcome.entries)]);
+    } else if let count @ 1.. = outcome.summary.shoots_at_risk {
+        clauses
+            .add(Topic::Effect, [format!("the change puts {} at risk", pluralize(count, "Shoot"))]);
     }
 }
 

@@ -10,8 +10,8 @@ use crate::compare::impact::{FlavorEffect, ImpactEntryKind};
 use crate::compare::plan::ChangeState;
 use crate::compare::verdict::{EditScope, EditedProfiles, ProfileEdit, Summary};
 use crate::output::views::diff::{
-    collect_distinct, describe_flavor_effect, describe_reclassification, entry_noun,
-    format_transition, name_owners, shorten_path,
+    collect_distinct, describe_flavor_effect, describe_reclassification, format_transition,
+    name_owners, shorten_path,
 };
 
 /// More added flavors than this are listed without their machine types.
@@ -265,12 +265,10 @@ fn name_field(path: &str, naming: Naming) -> String {
 fn name_entries(kind: ImpactEntryKind, names: &[String], naming: Naming) -> String {
     let list = list_names(names, MAX_NAMES);
     match kind {
-        _ if naming == Naming::Counted && names.len() > 1 => {
-            pluralize(names.len(), entry_noun(kind))
-        }
+        _ if naming == Naming::Counted && names.len() > 1 => pluralize(names.len(), kind.noun()),
         ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion => list,
-        _ if names.len() > MAX_NAMES => pluralize(names.len(), entry_noun(kind)),
-        _ => format!("{}{} {list}", entry_noun(kind), if names.len() > 1 { "s" } else { "" }),
+        _ if names.len() > MAX_NAMES => pluralize(names.len(), kind.noun()),
+        _ => format!("{}{} {list}", kind.noun(), if names.len() > 1 { "s" } else { "" }),
     }
 }
 
