@@ -55,6 +55,7 @@ mod units;
 mod unknown_values;
 mod unlisted_values;
 mod warnings;
+mod without_shoots;
 
 use std::collections::BTreeSet;
 
