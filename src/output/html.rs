@@ -30,7 +30,7 @@ fn render_blocks(content: &[DocumentBlock]) -> Markup {
 fn render_block(content: &DocumentBlock) -> Markup {
     match content {
         DocumentBlock::Heading(text) => html! { h3 { (render_prose(text)) } },
-        DocumentBlock::Line(spans) => {
+        DocumentBlock::Line(spans) | DocumentBlock::Verbatim(spans) => {
             html! { p.line { @for span in spans { (self::render_span(span)) } } }
         }
         DocumentBlock::Flow(spans) => {
@@ -281,7 +281,9 @@ impl DocumentInterner {
                 let spans = spans.map(|span| self.intern_span(span));
                 InternedBlock::Paragraph((content.first / 2).min(MAX_INDENT_LEVEL), spans.collect())
             }
-            DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
+            DocumentBlock::Line(spans)
+            | DocumentBlock::Verbatim(spans)
+            | DocumentBlock::Flow(spans) => {
                 let spans = spans.iter().map(|span| self.intern_span(span));
                 InternedBlock::Paragraph(0, spans.collect())
             }

@@ -37,7 +37,9 @@ pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
                 out.extend([marker, render_blocks(std::slice::from_ref(&**content))]);
             }
             DocumentBlock::Heading(text) => out.extend(["## ", &escape_paragraph(text), "\n"]),
-            DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
+            DocumentBlock::Line(spans)
+            | DocumentBlock::Verbatim(spans)
+            | DocumentBlock::Flow(spans) => {
                 let text: String = spans.iter().map(|span| span.text.as_str()).collect();
                 out.extend([&escape_paragraph(&text), "\n"]);
             }

@@ -260,6 +260,8 @@ pub(crate) enum DocumentBlock {
     Heading(String),
     /// A line that wraps with a hanging indent.
     Line(Vec<StyledText>),
+    /// A line that is never wrapped, so that it can be pasted.
+    Verbatim(Vec<StyledText>),
     /// Wrapped text with mixed styles.
     Flow(Vec<StyledText>),
     /// Word-wrapped text.

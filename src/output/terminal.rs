@@ -29,6 +29,7 @@ pub(super) fn write_block(block: &DocumentBlock, options: TerminalOptions, out: 
             }
         }
         DocumentBlock::Line(spans) => write_wrapped(spans, HANGING, options, out),
+        DocumentBlock::Verbatim(spans) => write_line(0, &render_spans(spans, options), out),
         DocumentBlock::Flow(spans) => write_wrapped(spans, 0, options, out),
         DocumentBlock::Paragraph(content) => write_paragraph(content, options, out),
         DocumentBlock::List(entries) => write_list(entries, options.width, out),

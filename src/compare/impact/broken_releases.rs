@@ -105,7 +105,11 @@ fn check_loss<'a>(
     })?;
     let kind = if has_webhook { RiskKind::MaintenanceFails } else { RiskKind::NoArtifact };
     let reason = format!("maintenance selects it, but it has no provider image in {region}");
-    Some(build_risk(kind, profile, version, effect, reason))
+    // A version may be left out of a region that no Shoot uses.
+    Some(ShootRisk {
+        unseen: UnseenHarm::Possible,
+        ..build_risk(kind, profile, version, effect, reason)
+    })
 }
 
 fn build_risk<'a>(

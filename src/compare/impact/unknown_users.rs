@@ -174,19 +174,23 @@ fn find_withdrawal_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {
     use ImpactEntryKind as Kind;
 
     let entry = impact.entry.as_ref()?;
+    let name = match entry.list {
+        Kind::Zone | Kind::AccessRestriction => format!("{} of region {}", entry.name, entry.of),
+        _ => entry.to_string(),
+    };
     let (kind, effect) = match (impact.kind(), entry.list) {
         // Its versions stand for an image.
         (_, Kind::MachineImage) => return None,
         // A note says as much about a version that had expired.
         (_, Kind::KubernetesVersion | Kind::ImageVersion) if impact.spares_shoots => return None,
         (ImpactKind::Removed, list) => {
-            (RiskKind::Unavailable, format!("{} {entry} can no longer be used", list.noun()))
+            (RiskKind::Unavailable, format!("{} {name} is removed, and may be in use", list.noun()))
         }
-        (_, Kind::Setting) if entry.name == PROVIDER_TYPE => {
+        (_, Kind::Setting) if name == PROVIDER_TYPE => {
             (RiskKind::UpdatesBlocked, "the provider type changes".to_owned())
         }
         (_, Kind::Limit) if lowers_limit(impact) => {
-            (RiskKind::Unavailable, format!("{entry} admits fewer nodes"))
+            (RiskKind::Unavailable, format!("`{name}` admits fewer nodes"))
         }
         _ => return None,
     };

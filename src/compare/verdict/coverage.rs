@@ -95,6 +95,13 @@ impl Coverage {
                 is_consequence: false,
             })
         }));
+        // An open question and the risks of its profile are about the same Shoots.
+        coverage.gaps.dedup_by(|failing, other| {
+            let is_same = failing.kind == CoverageGap::NoShoots
+                && (failing.kind, &failing.subject) == (other.kind, &other.subject);
+            other.fails |= is_same;
+            is_same
+        });
         coverage
     }
 

@@ -221,7 +221,7 @@ impl<'a> Assessment<'a> {
         let decided = policy.list_decided_profiles(comparison, matches!(exit, ExitPolicy::Gate));
         for question in comparison.open.iter().chain(assessment.risk_questions.clone()) {
             if matches!(question.why, OpenReason::NoShoots { removed: false, .. })
-                && question.places.iter().all(|place| decided.contains(place))
+                && decided.contains(&question.subject.id)
             {
                 continue;
             }

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::{LandscapePolicy, RiskDecision};
-use crate::base::source::Place;
+use crate::base::finding::SubjectId;
 use crate::compare::impact::{ImpactEntryKind, ShootRisk, UnseenHarm};
 use crate::compare::plan::{ChangedObject, Comparison};
 
@@ -35,7 +35,7 @@ impl<'p> LandscapePolicy<'p> {
         self,
         comparison: &Comparison<'_>,
         fails: bool,
-    ) -> HashSet<Place> {
+    ) -> HashSet<SubjectId> {
         let mut profiles = HashSet::new();
         for object in &comparison.objects {
             let mut decisions = object
@@ -49,7 +49,7 @@ impl<'p> LandscapePolicy<'p> {
                 && (fails
                     || decisions.all(|decision| matches!(decision, RiskDecision::Accepted(_))))
             {
-                profiles.insert(object.item.name_at());
+                profiles.insert(object.item.subject_id());
             }
         }
         profiles

@@ -67,7 +67,7 @@ fn list_risks<'a>(object: &ChangedObject<'a>) -> Vec<ShootRisk<'a>> {
             return Vec::new();
         }
         let entry = ImpactEntry::new(ImpactEntryKind::Profile, object.item.object.qualified());
-        let effect = format!("profile {entry} is removed");
+        let effect = format!("profile {entry} is removed, and may be in use");
         let risk = ShootRisk::for_entry(RiskKind::Unavailable, UnseenHarm::Possible, entry, effect);
         return vec![ShootRisk { place: Some(object.item.name_at()), ..risk }];
     };

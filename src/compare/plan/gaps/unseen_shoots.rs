@@ -15,7 +15,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    Impact, ImpactCause, ImpactEntryKind, ImpactKind, UnseenHarm, find_expiration_risk,
+    Impact, ImpactCause, ImpactEntryKind, ImpactKind, find_expiration_risk,
 };
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
@@ -142,7 +142,7 @@ pub(crate) fn select_release_impacts<'a>(
     }
     if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
         object.releases.clear();
-        object.risks.retain(|risk| !risk.pools.is_empty() || risk.unseen != UnseenHarm::Known);
+        object.risks.retain(|risk| !risk.pools.is_empty());
         object.losses = object.list_losses_of(&LossOwner::PairRule).into_iter().cloned().collect();
     }
     if object.releases.is_empty() {

@@ -100,8 +100,11 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
     let cause = effect.changes.first().and_then(|change| change.causes.first().copied());
     let entry = risk.entries.first().map(ToString::to_string);
     match (risk.kind, &entry, &risk.short_reason) {
-        // With enough notice, the new date is all there is to say.
-        _ if risk.pools.is_empty() && assessed.decision != RiskDecision::HasNotice => {
+        // A date with enough notice, or in the past, says more than the forced upgrade.
+        _ if risk.pools.is_empty()
+            && assessed.decision != RiskDecision::HasNotice
+            && assessed.edit.is_none_or(|edit| edit.past_expiration.is_none()) =>
+        {
             return risk.short_reason.clone().unwrap_or_else(|| risk.effect.clone());
         }
         (RiskKind::NoArtifact, Some(entry), _) => {

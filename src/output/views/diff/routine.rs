@@ -104,7 +104,9 @@ fn list_failing_objects(context: ReportContext<'_>) -> HashSet<&Subject> {
             ItemContent::Finding(error) if item.category == Category::Error => {
                 Some(&*error.subject)
             }
-            ItemContent::Risk(risk) => Some(&**risk.object.item.subject()),
+            ItemContent::Risk(risk) if !risk.pools.is_empty() => {
+                Some(&**risk.object.item.subject())
+            }
             _ => None,
         })
         .collect()

@@ -31,7 +31,7 @@ impl ChangeReport {
             out.remark(|out| {
                 out.paragraph(0, StyledText::prose(&self.hint));
                 for acceptance in &self.acceptances {
-                    out.line(["  ", acceptance.as_str()]);
+                    out.push(DocumentBlock::Verbatim(vec![format!("  {acceptance}").into()]));
                 }
                 out.blank();
             });

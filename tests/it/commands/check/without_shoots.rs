@@ -115,7 +115,10 @@ const RELEASE: Edit = ("2.3.0, classification: preview", "2.3.0, classification:
 
 /// A risk, and the edits that lead to it.
 const KNOWN_HARM: &[(&str, &[Edit])] = &[
-    ("noUpgradePath", &[("1.34.3, class", "1.34.3, expirationDate: '2099-01-01T00:00:00Z', class")]),
+    (
+        "noUpgradePath",
+        &[("1.34.3, class", "1.34.3, expirationDate: '2099-01-01T00:00:00Z', class")],
+    ),
     ("wrongArchitecture", &[RELEASE, ("ami-0d000002", "ami-0d000001")]),
 ];
 
