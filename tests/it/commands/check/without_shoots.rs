@@ -53,8 +53,7 @@ kind: CloudProfile
 metadata: {name: openstack}
 spec:
   type: openstack
-  limits: {maxNodesTotal: 400}
-  kubernetes: {versions: [{version: 1.34.3}, {version: 1.34.2}]}
+  kubernetes: {versions: [{version: 1.35.2, classification: preview}, {version: 1.34.3}, {version: 1.34.2}]}
   machineTypes: [{name: small, cpu: "2", gpu: "0", memory: 8Gi}]
   machineImages: [{name: linux, versions: [{version: 1.0.0}]}]
   regions: [{name: north}, {name: south}, {name: west}]
@@ -92,7 +91,11 @@ const WITHDRAWALS: &[(&str, Edit, Edit)] = &[
     ("unavailable", ("1.34.2, class", "1.34.0, class"), ("1.34.1", "1.33.9")),
     // The same version in another profile is another entry.
     ("unavailable", ("1.34.2, class", "1.34.0, class"), (", {version: 1.34.2}", "")),
-    ("unavailable", ("2.1.0", "2.1.1"), ("2.0.0", "2.0.1")),
+    (
+        "unavailable",
+        ("    - {version: 2.1.0, classification: deprecated, architectures: [amd64]}\n", ""),
+        ("2.0.0", "2.0.1"),
+    ),
     ("unavailable", ("m5.xlarge", "m6i.xlarge"), ("m5.2xlarge", "m6i.2xlarge")),
     ("unavailable", ("  - {name: gp2, class: standard}\n", ""), ("io1", "io3")),
     ("unavailable", (", {name: south}", ""), (", {name: west}", "")),
@@ -100,7 +103,11 @@ const WITHDRAWALS: &[(&str, Edit, Edit)] = &[
     ("unavailable", (", {name: audited}", ""), (", {name: sovereign}", "")),
     ("unavailable", (", {name: \"spare-*\"}", ""), (", {name: internal}", "")),
     ("unavailable", (", {name: f5}", ""), (", {name: ovn}", "")),
-    ("unavailable", ("Total: 500", "Total: 50"), ("Total: 400", "Total: 40")),
+    (
+        "unavailable",
+        ("  type: openstack\n", "  type: openstack\n  limits: {maxNodesTotal: 400}\n"),
+        (", {name: west}", ""),
+    ),
     ("unavailable", ("{name: st1, class: standard}, ", ""), ("{name: sc1, class: standard}, ", "")),
     ("unavailable", (PROJECT, ""), (OTHER_PROJECT, "")),
     ("artifactChanged", ("ami-0b000001", "ami-0b000009"), ("ami-0a000001", "ami-0a000009")),
@@ -181,6 +188,7 @@ fn known_harm_fails_until_it_is_accepted() {
             edit(&dir, *step);
         }
         assert!(failures(&dir).contains(risk), "{risk}");
+        dir.write(".cpcap.yaml", "{}");
         paste_acceptances(&dir, &["check", "--format", "markdown"]);
         assert_report(&dir, &[], "! Passed", "accepted: TEXT");
     }
@@ -194,7 +202,7 @@ fn harmless_edits_pass() {
         ("1.34.2, class", "1.34.2, expirationDate: '2099-01-01T00:00:00Z', class"),
         (
             "    - {version: 1.35.2,",
-            "    - {version: 1.35.3, classification: preview, expirationDate: '2099-01-01T00:00:00Z'}
+            "    - {version: 1.35.1, classification: preview, expirationDate: '2099-01-01T00:00:00Z'}
     - {version: 1.35.2,",
         ),
     ] {
@@ -207,12 +215,12 @@ fn harmless_edits_pass() {
 #[test]
 fn a_patch_may_inherit_a_dead_end_but_not_add_one() {
     let dir = create_repository("{}");
-    let patch = "[{version: 1.34.4, expirationDate: '2099-01-01T00:00:00Z'}, {version: 1.34.3";
-    edit(&dir, ("[{version: 1.34.3", patch));
+    let patch = "{version: 1.34.4, expirationDate: '2099-01-01T00:00:00Z'}, {version: 1.34.3}";
+    edit(&dir, ("{version: 1.34.3}", patch));
     assert_eq!(failures(&dir), only("noUpgradePath"));
     commit(&dir);
-    let patch = "[{version: 1.34.5, expirationDate: '2099-01-01T00:00:00Z'}, {version: 1.34.4";
-    edit(&dir, ("[{version: 1.34.4", patch));
+    let patch = "{version: 1.34.5, expirationDate: '2099-01-01T00:00:00Z'}, {version: 1.34.4";
+    edit(&dir, ("{version: 1.34.4", patch));
     assert_eq!(failures(&dir), BTreeSet::new());
 }
 
