@@ -451,11 +451,16 @@ fn html_states_the_impact_kind_once() {
              type: local\n  volumeTypes: [{types}]\n"
         )
     };
+    // Without a Shoot, the removal would be listed as a risk.
+    let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\n\
+                 metadata: {name: web, namespace: garden-shop}\nspec: {cloudProfileName: p}\n";
     let dir = Dir::with(&[
         ("old.yaml", &*page("{name: a}, {name: b}")),
         ("new.yaml", &page("{name: a}, {name: c}")),
+        ("shoot.yaml", shoot),
     ]);
-    let page = dir.run(&["diff", "old.yaml", "new.yaml", "--format", "html"]);
+    let page =
+        dir.run(&["diff", "old.yaml", "new.yaml", "--with", "shoot.yaml", "--format", "html"]);
     for (symbol, kind) in [("-", "removed"), ("+", "added")] {
         let label = format!("<b class=\"kind\">{symbol}</b> {kind} ");
         assert!(page.stdout.contains(&label), "{}", page.stdout);

@@ -29,9 +29,15 @@ const LOSS_PHRASES: [&str; 6] = [
 /// In these gardens, an image continues only for the machine types of a project.
 const RARE_SEEDS: &[u64] = &[455, 1633];
 
+/// The model has no upgrade paths, so `noUpgradePath` must not decide the mark.
+const SETTINGS: &str = "check:
+  allow-missing: [shoots]
+  fail-on: [updatesBlocked, unavailable, noArtifact, wrongArchitecture, maintenanceFails, unbootable]
+";
+
 fn check_edit(old: &Garden, new: &Garden, are_projects_stored: bool) -> String {
     let dir = Dir::with(&[
-        (".cpcap.yaml", "check: {allow-missing: [shoots]}\n"),
+        (".cpcap.yaml", SETTINGS),
         ("old/parent.yaml", &write_parent(old)),
         ("new/parent.yaml", &write_parent(new)),
     ]);
