@@ -445,6 +445,14 @@ impl Finding {
         Message { text: self.message, summary: self.summary } = message.into();
     }
 
+    /// Calls `edit` with each text that may quote a value.
+    pub(crate) fn edit_texts(&mut self, edit: &dyn Fn(&mut String)) {
+        edit(&mut self.message);
+        self.summary.iter_mut().chain(&mut self.help).chain(&mut self.value).for_each(edit);
+        self.related.iter_mut().for_each(|label| edit(&mut label.text));
+        self.fix.iter_mut().for_each(|fix| edit(&mut fix.title));
+    }
+
     pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
         self.set_message(message);
         self

@@ -18,6 +18,7 @@ mod kept_comments;
 pub(crate) mod layout;
 mod object;
 pub(crate) mod patch;
+mod protection;
 mod remove;
 mod restored_comments;
 mod restructure;
@@ -38,6 +39,7 @@ pub(crate) use insert::{insert_entry_after, prepend_entries, replace_field, set_
 pub(crate) use kept_comments::ItemMerge;
 pub(crate) use layout::SourceLayout;
 pub(crate) use object::{ObjectEditor, finish_all};
+pub(crate) use protection::Protection;
 pub(crate) use remove::{remove_duplicate_item, remove_entry, remove_entry_at, remove_list_item};
 pub(crate) use restored_comments::KeptComments;
 pub(crate) use restructure::{

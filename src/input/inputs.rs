@@ -23,7 +23,7 @@ use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
 use crate::input::flags::InputArgs;
 use crate::input::patches;
 use crate::input::repository::{
-    Confinement, SkippedFiles, find_skipped_tracked_files, walk_directory,
+    Confinement, SkippedFiles, find_secret_files, find_skipped_tracked_files, walk_directory,
 };
 use crate::input::values;
 
@@ -178,17 +178,20 @@ fn read_files(
     failures: &mut Vec<UnreadablePath>,
 ) {
     let canonical = |path: &PathBuf| path.canonicalize().unwrap_or_else(|_| path.clone());
-    let mut seen: HashSet<PathBuf> = HashSet::new();
+    let mut seen: HashSet<&PathBuf> = HashSet::new();
     let regular_files: HashSet<PathBuf> = files
         .keys()
         .map(|(_, path)| path)
         .filter(|path| !path.is_symlink())
         .map(canonical)
         .collect();
-    for ((name, path), DiscoveredFile { is_escaped, root }) in files {
-        let canonical = canonical(&path);
+    let real_paths: Vec<PathBuf> = files.keys().map(|(_, path)| canonical(path)).collect();
+    let secret_files: HashSet<&PathBuf> =
+        find_secret_files(&real_paths).into_iter().map(|index| &real_paths[index]).collect();
+    for (((name, path), file), canonical) in files.into_iter().zip(&real_paths) {
+        let DiscoveredFile { is_escaped, root } = file;
         // Read a file only once, and prefer its real name to that of a symlink.
-        if (path.is_symlink() && regular_files.contains(&canonical)) || !seen.insert(canonical) {
+        if (path.is_symlink() && regular_files.contains(canonical)) || !seen.insert(canonical) {
             continue;
         }
         let searched = root.is_some();
@@ -203,6 +206,7 @@ fn read_files(
                 .at(absolute_name(&path))
                 .found(searched || options.skip_unrelated)
                 .escaped(is_escaped)
+                .secret(secret_files.contains(canonical))
                 .below(root);
             source.patch_of(if searched { None } else { patches::find_kustomization(&path) })
         };

@@ -250,6 +250,7 @@ impl LanguageServer<'_> {
             open: open.map(|open| (open.file, (&open.uri, open.version))).collect(),
             versioned: self.client.versioned,
             sources: &self.folders[folder].sources,
+            rendered_inputs: &self.folders[folder].rendered.inputs,
         }
     }
 

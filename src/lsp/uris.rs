@@ -1,9 +1,10 @@
 //! Converts between paths and `file:` URIs (RFC 8089).
 
 use crate::base::source::{FileId, Sources};
+use crate::edit::Protection;
 use crate::lsp::features::DocumentUris;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use lsp_types::Uri;
@@ -62,6 +63,8 @@ pub(super) struct ClientDocuments<'s> {
     pub open: BTreeMap<FileId, (&'s Uri, i32)>,
     pub versioned: bool,
     pub sources: &'s Sources,
+    /// The absolute paths of the files that a landscape renders.
+    pub rendered_inputs: &'s HashSet<String>,
 }
 
 impl DocumentUris for ClientDocuments<'_> {
@@ -77,6 +80,12 @@ impl DocumentUris for ClientDocuments<'_> {
 
     fn version(&self, file: FileId) -> Option<i32> {
         self.open.get(&file).map(|(_, version)| *version)
+    }
+
+    fn find_protection(&self, file: FileId) -> Option<Protection> {
+        let is_rendered = self.rendered_inputs.contains(self.sources.get(file).path());
+        Protection::find_in_text(self.sources, file)
+            .filter(|protection| *protection == Protection::Sops || !is_rendered)
     }
 
     fn is_versioned(&self) -> bool {

@@ -16,6 +16,7 @@ use crate::base::finding::Severity;
 use crate::base::sanitize;
 use crate::base::secrets::{FileKind, MaskedSource};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
+use crate::base::text::KnownSecrets;
 use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::wrap::{LongWordPolicy, display_width, wrap_text};
@@ -86,6 +87,8 @@ pub(crate) struct ExcerptRenderer<'a> {
     texts: HashMap<FileId, QuotedFile<'a>>,
     /// Set if all files are of one kind.
     kind: Option<FileKind>,
+    /// Hidden in every file.
+    secrets: KnownSecrets,
 }
 
 struct QuotedFile<'a> {
@@ -109,7 +112,8 @@ impl<'a> ExcerptRenderer<'a> {
             .with_word_separator(WordSeparator::AsciiSpace)
             .with_word_splitter(WordSplitter::NoHyphenation)
             .without_cause_chain();
-        Self { sources, handler, width: options.width, texts: HashMap::new(), kind: None }
+        let secrets = sources.list_message_secrets();
+        Self { sources, handler, width: options.width, texts: HashMap::new(), kind: None, secrets }
     }
 
     /// Creates a renderer for cpcap's own files, all of whose fields it knows.
@@ -122,7 +126,8 @@ impl<'a> ExcerptRenderer<'a> {
         let source = self.sources.get(excerpt.place.file);
         let file = self.texts.entry(excerpt.place.file).or_insert_with(|| {
             let kind = self.kind.unwrap_or_else(|| source.classify_for_excerpts());
-            let known = self.sources.find_known_secrets(excerpt.place.file);
+            let mut known = self.sources.find_known_secrets(excerpt.place.file);
+            known.extend(self.secrets.values().to_vec());
             QuotedFile {
                 masked: MaskedSource::new(source, kind, known),
                 sanitized: sanitize::mask_unsafe_characters(source.text()),

@@ -15,6 +15,7 @@ pub(crate) mod pages;
 pub(crate) mod profile_order;
 pub(crate) mod runner_commands;
 pub(crate) mod schemas;
+pub(crate) mod secrets;
 pub(crate) mod shared_values;
 mod terminal;
 pub(crate) mod views;

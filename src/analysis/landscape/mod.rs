@@ -285,6 +285,13 @@ impl<'t> DecodedObject<'t> {
         self.document.readable() && self.shape.is_empty() && self.unread.is_settled()
     }
 
+    /// Whether an edit can be planned. Placeholders are no obstacle in a file as it is written,
+    /// because its edit is only printed.
+    pub(crate) fn is_editable(&self) -> bool {
+        let is_written = self.source.rendered_from().is_none() && self.source.embedding.is_none();
+        self.is_decoded() || is_written && self.document.readable() && self.shape.is_empty()
+    }
+
     /// Whether a `name` or `namespace/name` argument selects this object.
     #[must_use]
     pub(crate) fn is_called(&self, text: &str) -> bool {

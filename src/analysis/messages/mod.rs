@@ -31,6 +31,7 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Place, Sources};
+use crate::base::yaml::NodeValue;
 
 pub(crate) use crate::base::grouping::group_by_key;
 
@@ -359,6 +360,31 @@ pub(crate) fn ask_to_select_profile(
 /// The error for an object that fails strict decoding.
 pub(crate) fn describe_undecodable(subject: &str) -> String {
     format!("{subject} cannot be decoded; run `cpcap lint` for details")
+}
+
+/// The error for a profile that cannot be edited because of its unreadable fields.
+pub(crate) fn describe_unreadable(item: &DecodedObject<'_>) -> String {
+    let subject = describe_object(item);
+    let tree = &item.document.tree;
+    let spec = item.cursor().field("spec").span();
+    let mut places = Vec::new();
+    let mut is_encrypted = false;
+    for node in tree.ids().filter(|node| spec.contains(tree.span(*node))) {
+        if let NodeValue::String(text) = tree.value(node)
+            && tree.is_unknown_text(text)
+        {
+            places.push(item.source.place_of(tree.span(node).start));
+            is_encrypted |= text.starts_with("ENC[");
+        }
+    }
+    let list = join_truncated(&places, 3, 4);
+    if places.is_empty() {
+        describe_undecodable(&subject)
+    } else if is_encrypted {
+        format!("{subject} has an encrypted value at {list}; make the edit with `sops edit`")
+    } else {
+        format!("{subject} has a placeholder at {list}; make the edit by hand")
+    }
 }
 
 /// Returns the first of the candidates most similar to `text`. A fix needs [`unique_closest_match`].

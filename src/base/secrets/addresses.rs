@@ -5,8 +5,7 @@ use super::{HIDDEN, Secrecy, ValueContext, hide_logins};
 /// Hides the login, and the path and query if they have a secret too. Returns `None` unless `text`
 /// is one URL whose host can be told from its secrets.
 pub(super) fn mask_address(context: ValueContext, text: &str) -> Option<String> {
-    if context.holds_credentials() || context.has_known_secret || text.contains(char::is_whitespace)
-    {
+    if context.holds_credentials() || context.is_withheld || text.contains(char::is_whitespace) {
         return None;
     }
     let (scheme, rest) = text.split_once("://")?;

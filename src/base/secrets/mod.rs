@@ -68,8 +68,11 @@ pub(crate) struct ValueContext {
     scope: Scope,
     /// The role of the innermost key.
     key: KeyRole,
-    /// Whether a Secret has supplied a part of the value.
-    has_known_secret: bool,
+    /// Whether only a harmless form is shown, as if a Secret has supplied a part of the value.
+    is_withheld: bool,
+    /// Whether a change adds or removes the enclosing map, or renames a key, and so does not edit
+    /// the value itself.
+    is_unedited: bool,
 }
 
 /// The scopes that hold credentials sort last.
@@ -191,7 +194,7 @@ impl ValueContext {
 
     /// Returns the context for the two revisions of a value, which a Secret may have supplied.
     pub(crate) fn for_values(self, values: Revisions<Cursor<'_>>) -> Self {
-        Self { has_known_secret: values.into_iter().any(trees::has_known_secret), ..self }
+        Self { is_withheld: values.into_iter().any(trees::has_known_secret), ..self }
     }
 
     /// Like [`Self::enter`], for a field of a map that has two revisions. The stricter one counts.
@@ -199,7 +202,14 @@ impl ValueContext {
         let contexts = maps.map(|map| {
             self.enter(key, MapIdentity::read_for(key, |field| *map.field(field).optional_string()))
         });
-        contexts.old.max(contexts.new)
+        let is_unedited = self.is_unedited || unchanged_values::is_unedited(key, maps);
+        Self { is_unedited, ..contexts.old.max(contexts.new) }
+    }
+
+    /// Returns the context of a scalar that differs between two revisions. `keys` lead to it.
+    pub(crate) fn for_changed_scalar(self, keys: &[&str]) -> Self {
+        let is_known = known_fields::is_gardener_field(keys.iter().rev().copied());
+        Self { is_withheld: self.is_withheld || self.is_unedited && !is_known, ..self }
     }
 
     /// Decides whether a scalar in this context is secret. `text` is its content.
@@ -216,7 +226,7 @@ impl ValueContext {
             Secrecy::Public
         } else if self.holds_credentials()
             || is_bearer_value
-            || self.has_known_secret && !forms::is_harmless(text)
+            || self.is_withheld && !forms::is_harmless(text)
             || text::contains_credential(text)
         {
             Secrecy::Secret

@@ -1,47 +1,41 @@
 //! Decides which values of Secrets the reports about a set of files hide. The names of a profile's
-//! entries are public, even if a repository keeps all of its values in a Secret.
-
-use std::collections::HashSet;
+//! entries, of objects and of files are public, even if a repository keeps all of its values in a Secret.
 
 use serde_json::Value;
 
-use super::HIDDEN;
 use super::keys::is_public_section;
-use crate::base::source::{FileId, Source, Sources};
+use super::{HIDDEN, SecretInputs};
+use crate::base::model::object::GROUP;
+use crate::base::source::{FileId, PublicNames, Source, Sources};
 use crate::base::text::KnownSecrets;
 use crate::base::yaml;
 
 impl Sources {
     /// Returns the values of Secrets that a file has, or that have arrived in it.
     pub(crate) fn find_known_secrets(&self, file: FileId) -> KnownSecrets {
-        let source = self.get(file);
-        let mut secrets = source.known_secrets.clone();
-        if source.rendered_from().is_none() && yaml::has_sops_metadata(source.text()) {
-            secrets.extend(self.list_rendered_secrets().values().to_vec());
-        }
-        secrets.without(|value| self.is_profile_name(value))
+        self.get(file).known_secrets.without(|value| self.is_profile_name(value))
     }
 
-    /// Returns the values of Secrets that have arrived in any rendered object.
-    pub(crate) fn list_rendered_secrets(&self) -> KnownSecrets {
-        let rendered = self.iter().filter(|(_, source)| source.rendered_from().is_some());
-        let values = rendered.flat_map(|(_, source)| source.known_secrets.values());
+    /// Returns the values of Secrets in all files.
+    pub(crate) fn list_known_secrets(&self) -> KnownSecrets {
+        let values = self.iter().flat_map(|(_, source)| source.known_secrets.values());
         let mut secrets = KnownSecrets::default();
         secrets.extend(values.cloned().collect());
         secrets.without(|value| self.is_profile_name(value))
     }
 
-    /// Hides those values in a finished report, where they may be the name of a pool, for example.
-    pub(crate) fn hide_rendered_secrets(&self, report: Vec<u8>) -> Vec<u8> {
-        let secrets = self.list_rendered_secrets();
-        if secrets.is_empty() {
-            return report;
-        }
-        secrets.replace_distinctive(&String::from_utf8_lossy(&report), HIDDEN).into_bytes()
+    /// Returns the secrets to replace in a message, where one may be the name of a pool, for example.
+    /// None of them is part of the name of a file or an object, which a message has to show.
+    pub(crate) fn list_message_secrets(&self) -> KnownSecrets {
+        self.list_known_secrets().keep_distinctive().without(|value| {
+            self.iter().any(|(_, source)| {
+                source.name().contains(value) || source.list_public_names().objects.contains(value)
+            })
+        })
     }
 
     fn is_profile_name(&self, value: &str) -> bool {
-        self.iter().any(|(_, source)| source.list_profile_names().contains(value))
+        self.iter().any(|(_, source)| source.list_public_names().entries.contains(value))
     }
 }
 
@@ -50,15 +44,35 @@ impl KnownSecrets {
     pub(crate) fn mask_name<'n>(&self, name: &'n str) -> &'n str {
         if self.occur_in(name) { HIDDEN } else { name }
     }
+
+    /// Replaces each secret in a message.
+    pub(crate) fn hide_in(&self, message: &mut String) {
+        for value in self.values() {
+            if message.contains(value) {
+                *message = message.replace(value, HIDDEN);
+            }
+        }
+    }
 }
 
 impl Source {
-    fn list_profile_names(&self) -> &HashSet<String> {
-        self.profile_names.get_or_init(|| {
-            let mut names = HashSet::new();
-            if self.text().contains("CloudProfile") && !self.text().contains("{{") {
+    /// With `is_secret`, makes every value of the file count as the data of a Secret.
+    pub(crate) fn secret(mut self, is_secret: bool) -> Self {
+        if is_secret {
+            let mut values = SecretInputs::default();
+            values.add_secret_file(self.text());
+            self.known_secrets.extend(values.to_vec());
+            self.is_confidential = true;
+        }
+        self
+    }
+
+    fn list_public_names(&self) -> &PublicNames {
+        self.public_names.get_or_init(|| {
+            let mut names = PublicNames::default();
+            if self.text().contains(GROUP) && !self.text().contains("{{") {
                 for document in yaml::read(self.text()) {
-                    add_profile_names(&document.to_json().unwrap_or_default(), &mut names);
+                    add_names(&document.to_json().unwrap_or_default(), &mut names);
                 }
             }
             names
@@ -66,9 +80,12 @@ impl Source {
     }
 }
 
-fn add_profile_names(object: &Value, names: &mut HashSet<String>) {
+fn add_names(object: &Value, names: &mut PublicNames) {
     for item in object["items"].as_array().into_iter().flatten() {
-        add_profile_names(item, names);
+        add_names(item, names);
+    }
+    for key in ["namespace", "name"] {
+        names.objects.extend([object["metadata"][key].as_str().unwrap_or_default(), "/"]);
     }
     if !object["kind"].as_str().is_some_and(|kind| kind.ends_with("CloudProfile")) {
         return;
@@ -81,7 +98,7 @@ fn add_profile_names(object: &Value, names: &mut HashSet<String>) {
         match value {
             Value::Object(fields) => pending.extend(fields.values()),
             Value::Array(items) => pending.extend(items),
-            Value::String(name) => drop(names.insert(name.clone())),
+            Value::String(name) => drop(names.entries.insert(name.clone())),
             _ => {}
         }
     }

@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::embedded::parse_embedded;
 use super::forms::is_harmless;
 use super::prefilter::may_hold_secrets;
+use super::unknown_values::{FileKind, find_unknown_values};
 use super::values::{enter_items, identify};
 use super::{Scope, Secrecy, ValueContext};
 use crate::base::text::MIN_SEARCHED_LENGTH;
@@ -31,8 +32,35 @@ impl SecretInputs {
         self.0.iter().cloned().collect()
     }
 
+    pub(crate) fn extend(&mut self, other: &Self) {
+        self.0.extend(other.0.iter().cloned());
+    }
+
+    /// Adds all values of a file, which need not be valid YAML, but for the names of its objects.
+    pub(crate) fn add_secret_file(&mut self, text: &str) {
+        let mut found = Self::default();
+        for line in text.lines() {
+            for range in find_unknown_values(line, 0..line.len(), FileKind::Confidential) {
+                found.add_data(line.get(range).unwrap_or_default());
+            }
+        }
+        let documents = yaml::read(text);
+        let documents: Vec<_> = documents.iter().filter_map(yaml::YamlDocument::to_json).collect();
+        documents.iter().for_each(|document| found.add_scalars(document));
+        for object in documents.iter().filter(|document| document["kind"].is_string()) {
+            for key in ["name", "namespace"] {
+                found.0.remove(object["metadata"][key].as_str().unwrap_or_default());
+            }
+        }
+        self.extend(&found);
+    }
+
     /// Adds the data of a Secret: one value, a document, or lines of assignments.
     pub(crate) fn add_data(&mut self, text: &str) {
+        // What SOPS has left in clear text is as public as any other file.
+        if yaml::has_sops_metadata(text) {
+            return self.add_file(text);
+        }
         match parse_embedded(format!("{text}\n").into()) {
             Value::String(_) => {
                 for line in text.lines() {
@@ -46,17 +74,12 @@ impl SecretInputs {
 
     /// Adds the secrets among the values of a file.
     pub(crate) fn add_file(&mut self, text: &str) {
-        let is_encrypted = yaml::has_sops_metadata(text);
-        if !is_encrypted && !may_hold_secrets(text) {
+        if !may_hold_secrets(text) {
             return;
         }
         for mut document in yaml::read(text).iter().filter_map(yaml::YamlDocument::to_json) {
             document.as_object_mut().and_then(|fields| fields.remove("sops"));
-            if is_encrypted && document["kind"].is_null() {
-                self.add_scalars(&document);
-            } else {
-                self.add_credentials(ValueContext::default(), &document);
-            }
+            self.add_credentials(ValueContext::default(), &document);
         }
     }
 
@@ -94,7 +117,13 @@ impl SecretInputs {
 
     fn add_scalars(&mut self, value: &Value) {
         match value {
-            Value::Object(fields) => fields.values().for_each(|field| self.add_scalars(field)),
+            Value::Object(fields) => {
+                for (key, field) in fields {
+                    if key != "apiVersion" && key != "kind" {
+                        self.add_scalars(field);
+                    }
+                }
+            }
             Value::Array(items) => items.iter().for_each(|item| self.add_scalars(item)),
             Value::String(text) if text.contains('\n') || text.starts_with('{') => {
                 self.add_data(text);

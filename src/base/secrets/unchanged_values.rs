@@ -1,4 +1,5 @@
-//! Hides the values that a change does not edit, unless there is a reason to show them.
+//! Hides the values that a change does not edit, unless there is a reason to show them. Those in a map
+//! or list that is added, removed or renamed as a whole count as not edited.
 
 use std::collections::HashSet;
 
@@ -9,15 +10,55 @@ use super::embedded::parse_embedded;
 use super::forms::is_harmless;
 use super::known_fields::is_gardener_field;
 use super::unknown_values::{FileKind, find_unknown_values};
+use crate::base::model::cursor::Cursor;
+use crate::base::revisions::Revisions;
 
 /// The scalars of a value and the lines of its texts, each with the keys that lead to it.
 type Parts = HashSet<(Vec<String>, String)>;
 
-/// Hides the unknown parts of `value` that `other` has too. `keys` lead to both.
+/// Whether only one revision has the map with `key`, or the other has its value under another key.
+pub(super) fn is_unedited(key: &str, maps: Revisions<Cursor<'_>>) -> bool {
+    let (map, other) = match maps.map(|map| map.field(key).is_set()) {
+        Revisions { old: true, new: false } => (maps.old, maps.new),
+        Revisions { old: false, new: true } => (maps.new, maps.old),
+        _ => return false,
+    };
+    let value = map.field(key);
+    let renames = other.map(|name, field| field.same_as(value) && !map.field(*name).is_set());
+    !other.is_set() || renames.value.contains(&true)
+}
+
+/// Hides the unknown parts of `value` that `other` has too, or lacks as a whole. `keys` lead to both.
 pub(super) fn hide_unchanged(value: &mut Value, other: &Value, keys: &[String]) {
     let mut parts = Parts::new();
-    collect_parts(&parse_embedded(other.clone()), &mut keys.to_vec(), &mut parts);
+    let other = parse_embedded(other.clone());
+    collect_parts(&other, &mut keys.to_vec(), &mut parts);
+    collect_wholes(&parse_embedded(value.clone()), &other, &mut keys.to_vec(), &mut parts);
     hide_parts(value, &mut keys.to_vec(), &parts);
+}
+
+/// Collects the parts of the maps, lists and texts in `value` that have no counterpart in `other`.
+fn collect_wholes(value: &Value, other: &Value, keys: &mut Vec<String>, parts: &mut Parts) {
+    match (value, other) {
+        (Value::Object(fields), Value::Object(_)) => {
+            for (key, field) in fields {
+                keys.push(key.clone());
+                collect_wholes(field, &other[key], keys, parts);
+                keys.pop();
+            }
+        }
+        (Value::Array(items), Value::Array(others)) => {
+            for (index, item) in items.iter().enumerate() {
+                let other = if items.len() == others.len() { &others[index] } else { &Value::Null };
+                collect_wholes(item, other, keys, parts);
+            }
+        }
+        (Value::Object(_) | Value::Array(_), _) => collect_parts(value, keys, parts),
+        (Value::String(text), Value::Null) if text.contains('\n') => {
+            collect_parts(value, keys, parts);
+        }
+        _ => {}
+    }
 }
 
 fn collect_parts(value: &Value, keys: &mut Vec<String>, parts: &mut Parts) {

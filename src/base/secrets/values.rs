@@ -43,6 +43,8 @@ impl ManifestValue {
     }
 
     pub(crate) fn for_edited_field(context: ValueContext, keys: &[&str], value: Value) -> Self {
+        let is_scalar = !value.is_object() && !value.is_array();
+        let context = if is_scalar { context.for_changed_scalar(keys) } else { context };
         Self { value, context, keys: Some(keys.iter().map(|key| (*key).to_owned()).collect()) }
     }
 
@@ -89,14 +91,13 @@ impl ManifestValue {
 
 impl Revisions<Option<ManifestValue>> {
     /// Returns the old and the new value without their secrets, and without the unknown values that
-    /// both have.
+    /// the change does not edit.
     pub(crate) fn mask(&self) -> Revisions<Option<Value>> {
         let mut masked = self.as_ref().map(|value| value.as_ref().map(ManifestValue::mask));
-        let keys = self.new.as_ref().and_then(|value| value.keys.as_ref());
-        if let (Some(keys), Some(old), Some(new)) = (keys, &mut masked.old, &mut masked.new) {
-            let unhidden = old.clone();
-            hide_unchanged(old, new, keys);
-            hide_unchanged(new, &unhidden, keys);
+        if let Some(keys) = self.iter().flatten().find_map(|value| value.keys.as_ref()) {
+            let Revisions { old, new } = masked.clone().map(Option::unwrap_or_default);
+            masked.old.iter_mut().for_each(|value| hide_unchanged(value, &new, keys));
+            masked.new.iter_mut().for_each(|value| hide_unchanged(value, &old, keys));
         }
         masked
     }

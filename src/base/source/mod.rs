@@ -93,8 +93,16 @@ pub struct Source {
     parsed: Arc<ParsedText>,
     /// Caches [`Source::may_hold_secrets`].
     pub(super) has_sensitive_words: OnceLock<bool>,
-    /// Caches the names that the profiles in this file define.
-    pub(super) profile_names: OnceLock<HashSet<String>>,
+    pub(super) public_names: OnceLock<PublicNames>,
+}
+
+/// The names in a file that reports show, even if a Secret has them too.
+#[derive(Clone, Debug, Default)]
+pub(super) struct PublicNames {
+    /// Those that its profiles define.
+    pub entries: HashSet<String>,
+    /// The namespaces and names of its objects, separated by slashes.
+    pub objects: String,
 }
 
 /// Describes a text that holds objects from an export.
@@ -272,7 +280,7 @@ impl Source {
             root: self.root.clone(),
             text: Arc::new(text.into()),
             has_sensitive_words: OnceLock::new(),
-            profile_names: OnceLock::new(),
+            public_names: OnceLock::new(),
             encoding: self.encoding.clone(),
             searched: self.searched,
             is_escaped: self.is_escaped,

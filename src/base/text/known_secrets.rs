@@ -48,21 +48,14 @@ impl KnownSecrets {
         self.values().iter().flat_map(|value| find_value(value, text)).collect()
     }
 
-    /// Replaces the secrets in a text that cpcap has written, except for those that could be one of
-    /// its own words or numbers.
-    pub(crate) fn replace_distinctive(&self, text: &str, replacement: &str) -> String {
-        let mut text = text.to_owned();
-        for value in self.values() {
-            if value.len() >= MIN_DISTINCTIVE_LENGTH
-                && !is_word(value)
-                && value.parse::<f64>().is_err()
-                && value.starts_with(char::is_alphanumeric)
-                && !value.contains(['"', '\\'])
-            {
-                text = text.replace(value, replacement);
-            }
-        }
-        text
+    /// Drops the secrets that could be one of cpcap's own words, numbers or field paths.
+    pub(crate) fn keep_distinctive(&self) -> Self {
+        self.without(|value| {
+            value.len() < MIN_DISTINCTIVE_LENGTH
+                || is_word(value)
+                || value.parse::<f64>().is_ok()
+                || !value.starts_with(char::is_alphanumeric)
+        })
     }
 
     pub(crate) fn values(&self) -> &[String] {

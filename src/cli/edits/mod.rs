@@ -24,7 +24,7 @@ use crate::base::model::time::Time;
 use crate::base::progress::Step;
 use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
-use crate::edit::{FileTexts, KeptComments, TransferObstacle};
+use crate::edit::{FileTexts, KeptComments, Protection, TransferObstacle};
 use crate::host::disk::replace_input;
 use crate::host::lock::EditLock;
 use crate::host::signals::with_signals_deferred;
@@ -42,7 +42,6 @@ use crate::output::views::migrate::MigrationReport;
 
 pub(super) use outcome::{EditOutcome, NO_FILES_CHANGED};
 pub(super) use patch::{PatchedFile, print_patch};
-use protection::Protection;
 pub(super) use protection::print_refused_edit;
 pub(super) use refusals::Refusals;
 use resolution::{Cause, FileEdits, LandscapeEdits, SourceEditError};
@@ -460,7 +459,7 @@ impl EditCommand {
             Cause::Conflict => {
                 "run the command without --write and --diff to compare the plans of the landscapes"
             }
-            Cause::Embedded => "--diff shows the edit",
+            Cause::Embedded | Cause::Protected => "--diff shows the edit",
             Cause::Untraceable(TransferObstacle::ShiftedPatch, _) => {
                 "make the edit by hand, and update the index in the patch; --diff for one \
                  landscape shows the intended result"

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use super::protection::list_protected_files;
 use super::resolution::LandscapeEdits;
 use super::{
     Cause, EditCommand, EditOutcome, FileEdits, PendingEdits, ReportFormat, SourceEditError,
@@ -82,7 +83,13 @@ impl EditCommand {
         if *outcome != EditOutcome::Previewed || self.display.quiet {
             return Vec::new();
         }
-        let Err(errors) = FileEdits::resolve(plans, self.edit_all, io) else { return Vec::new() };
+        let errors = match FileEdits::resolve(plans, self.edit_all, io) {
+            Ok(edits) => list_protected_files(plans[0].0, &edits),
+            Err(errors) => errors,
+        };
+        if errors.is_empty() {
+            return errors;
+        }
         if matches!(errors[0].cause, Cause::SeparateSources)
             && FileEdits::resolve(plans, true, io).is_ok()
         {

@@ -46,6 +46,8 @@ pub(in crate::cli) struct SourceEditError {
 pub(in crate::cli) enum Cause {
     /// The manifest is part of another object.
     Embedded,
+    /// The file has SOPS metadata or a placeholder.
+    Protected,
     /// No edit of the source files produces the change. The string is the location to edit by hand.
     Untraceable(TransferObstacle, String),
     /// The edit also changes another manifest, in this landscape.

@@ -159,7 +159,12 @@ impl<'a> CauseCollector<'_, 'a> {
         let is_whole =
             values.iter().any(|value| value.is_null()) && keys.iter().any(|key| *key == "kind");
         if keys.is_empty() || is_whole {
-            return self.add_difference(trigger, path, context.for_values(fields), fields, values);
+            let mut context = context.for_values(fields);
+            // Only the configuration of an extension can have unknown fields.
+            if path.starts_with("providerConfig") {
+                context = context.for_changed_scalar(&Vec::from_iter(path.split('.')));
+            }
+            return self.add_difference(trigger, path, context, fields, values);
         }
         for key in keys {
             self.compare_values(

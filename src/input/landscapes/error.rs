@@ -49,6 +49,8 @@ pub(crate) enum RenderError {
     ExceededLimit(String, Limit),
     /// A failure that encrypted values may have caused.
     WithCiphertext(Box<RenderError>),
+    /// An encrypted value may decide whether a chart has any Gardener object.
+    ComparedCiphertext,
     Unavailable(String, SkipReason),
     Renderer(&'static str, ProcessError),
     Export(io::Error),
@@ -145,6 +147,9 @@ impl fmt::Display for RenderError {
             }
             Self::WithCiphertext(error) => {
                 write!(f, "{error}; if encrypted values are the cause, {CLEAR_TEXT_HELP}")
+            }
+            Self::ComparedCiphertext => {
+                write!(f, "a template compares an encrypted value; {CLEAR_TEXT_HELP}")
             }
             Self::Unavailable(path, reason) => {
                 write!(f, "cannot read {path}: {reason}; {}", reason.help())

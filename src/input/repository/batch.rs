@@ -10,6 +10,7 @@ use crate::base::threads::lock;
 use crate::host::process::ChildGuard;
 
 const ATTRIBUTES: [&str; 6] = ["check-attr", "--stdin", "-z", "filter", "text", "eol"];
+const UNSET: &str = "unset";
 
 /// Builds the git command with the given arguments for one repository.
 pub(super) type GitCommand<'a> = &'a dyn Fn(&[&str]) -> Command;
@@ -26,6 +27,8 @@ pub(super) struct BatchProcesses {
 /// The attributes by which git converts a file between the repository and the work tree.
 pub(super) struct FileAttributes {
     pub has_filter: bool,
+    /// Whether the filter may decrypt the file, as any but that of Git LFS does.
+    pub is_secret: bool,
     /// `None` if neither `text` nor `eol` decides.
     pub is_text: Option<bool>,
 }
@@ -156,26 +159,27 @@ impl BatchProcess {
 }
 
 fn read_file_attributes(output: &mut impl BufRead) -> io::Result<FileAttributes> {
-    let filter = read_attribute(output)?;
+    let filter = read_attribute(output)?.filter(|name| name != UNSET);
     let text = read_attribute(output)?;
     let eol = read_attribute(output)?;
     let is_text = match (text, eol) {
-        (Some(is_text), _) => Some(is_text),
-        (None, Some(true)) => Some(true),
+        (Some(text), _) => Some(text != UNSET),
+        (None, Some(eol)) if eol != UNSET => Some(true),
         (None, _) => None,
     };
-    Ok(FileAttributes { has_filter: filter == Some(true), is_text })
+    let has_filter = filter.is_some();
+    Ok(FileAttributes { has_filter, is_secret: filter.is_some_and(|name| name != "lfs"), is_text })
 }
 
 /// Reads a path, the name of an attribute and its value. Returns `None` if it is unspecified.
-fn read_attribute(output: &mut impl BufRead) -> io::Result<Option<bool>> {
+fn read_attribute(output: &mut impl BufRead) -> io::Result<Option<String>> {
     output.skip_until(0)?;
     output.skip_until(0)?;
     let mut value = Vec::new();
     output.read_until(0, &mut value)?;
     match value.strip_suffix(b"\0") {
         Some(b"unspecified") => Ok(None),
-        Some(value) => Ok(Some(value != b"unset")),
+        Some(value) => Ok(Some(String::from_utf8_lossy(value).into_owned())),
         None => Err(io::Error::other("git cannot read the attributes of the files")),
     }
 }

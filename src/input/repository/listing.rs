@@ -9,7 +9,7 @@ use crate::input::repository::git::{Commit, GitError, Repository};
 use crate::input::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
 use crate::input::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
 use crate::input::repository::{
-    Origin, find_skipped_tracked_files, is_within, join_path, split_path,
+    Origin, find_secret_files, find_skipped_tracked_files, is_within, join_path, split_path,
 };
 
 const SYMLINK_MODE: &str = "120000";
@@ -78,6 +78,12 @@ impl FileTree {
             {
                 builder.skip(&path, SkipReason::Unreadable(err.to_string()), None);
             }
+        }
+        let root = root.canonicalize().unwrap_or_default();
+        let paths: Vec<_> = builder.tree.entries.keys().map(|path| root.join(path)).collect();
+        let mut entries: Vec<_> = builder.tree.entries.values_mut().collect();
+        for index in find_secret_files(&paths) {
+            entries[index].is_secret = true;
         }
         Ok(builder.finish())
     }
@@ -308,6 +314,7 @@ impl TreeBuilder {
         for (name, attributes) in names.into_iter().zip(attributes) {
             if let Some(entry) = self.tree.entries.get_mut(&format!("{prefix}{name}")) {
                 entry.filter_path = attributes.has_filter.then(|| name.to_owned());
+                entry.is_secret = attributes.is_secret;
                 entry.is_stored_with_lf = attributes.is_text.unwrap_or(converts_all);
             }
         }

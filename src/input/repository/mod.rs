@@ -5,6 +5,7 @@
 mod base;
 mod batch;
 mod confinement;
+mod filters;
 mod git;
 mod listing;
 mod origin;
@@ -15,6 +16,7 @@ mod walk;
 
 pub(crate) use base::{NewerCommits, find_base};
 pub(crate) use confinement::Confinement;
+pub(crate) use filters::find_secret_files;
 pub(crate) use git::{Commit, Repository, ref_names};
 pub(crate) use origin::{Origin, normalize_url};
 pub(crate) use tracked::find_skipped_tracked_files;

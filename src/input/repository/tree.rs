@@ -83,6 +83,7 @@ pub(super) struct TreeEntry {
     pub link_target: Option<String>,
     /// For a file with a clean/smudge filter, its path within its own repository or submodule.
     pub filter_path: Option<String>,
+    pub is_secret: bool,
     /// Whether git replaces CRLF when it stores the file, provided that it is text.
     pub is_stored_with_lf: bool,
     pub is_untracked: bool,
@@ -95,6 +96,7 @@ impl TreeEntry {
             id: id.map(str::to_owned),
             link_target: None,
             filter_path: None,
+            is_secret: false,
             is_stored_with_lf: false,
             is_untracked: false,
         }
@@ -123,6 +125,7 @@ impl FileTree {
     pub(crate) fn set_contents(&mut self, path: &str, bytes: Vec<u8>) {
         let entry = TreeEntry {
             is_stored_with_lf: self.is_stored_with_lf(path),
+            is_secret: self.is_secret(path),
             ..TreeEntry::new(FileStorage::Memory(bytes.into()), None)
         };
         let path = self.real_path(path).to_owned();
@@ -206,6 +209,11 @@ impl FileTree {
 
     pub(crate) fn is_untracked(&self, path: &str) -> bool {
         self.entries.get(path).is_some_and(|entry| entry.is_untracked)
+    }
+
+    /// Whether git decrypts a file, so that its values count as the data of a Secret.
+    pub(crate) fn is_secret(&self, path: &str) -> bool {
+        self.entries.get(path).is_some_and(|entry| entry.is_secret)
     }
 
     fn is_stored_with_lf(&self, path: &str) -> bool {

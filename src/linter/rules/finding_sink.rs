@@ -10,7 +10,6 @@ use crate::base::secrets::{
     FileKind, HIDDEN, LocatedValue, Secrecy, ValueContext, find_unknown_values, hide_logins,
 };
 use crate::base::source::Span;
-use crate::base::text::KnownSecrets;
 
 /// A list of findings that accepts none without masking it.
 #[derive(Debug)]
@@ -32,7 +31,9 @@ impl<'a> FindingSink<'a> {
         let item = item.filter(|item| item.file == finding.place.file);
         hide_secret_value(&mut finding, item, summary);
         if let Some(item) = item {
-            hide_known_secrets(&mut finding, &item.document.tree.known_secrets);
+            // A message can quote other values than the one that it marks.
+            let secrets = item.document.tree.known_secrets.keep_distinctive();
+            finding.edit_texts(&|text| secrets.hide_in(text));
         }
         self.0.push(finding);
     }
@@ -50,20 +51,6 @@ fn hide_finding_logins(finding: &mut Finding) {
         finding.set_message(message);
     }
     finding.help.iter_mut().for_each(hide);
-    finding.related.iter_mut().for_each(|label| hide(&mut label.text));
-}
-
-/// A message can quote other values than the one that it marks.
-fn hide_known_secrets(finding: &mut Finding, secrets: &KnownSecrets) {
-    if secrets.is_empty() {
-        return;
-    }
-    let hide = |text: &mut String| *text = secrets.replace_distinctive(text, HIDDEN);
-    let mut message = finding.to_message();
-    message.summary.iter_mut().chain([&mut message.text]).for_each(hide);
-    finding.set_message(message);
-    finding.help.iter_mut().for_each(hide);
-    finding.value.iter_mut().for_each(hide);
     finding.related.iter_mut().for_each(|label| hide(&mut label.text));
 }
 

@@ -76,6 +76,9 @@ pub(crate) fn actions(
     } else {
         Vec::new()
     };
+    if request.names.find_protection(file.file).is_some() {
+        return documentation_actions(request, &selected);
+    }
     let mut actions = Vec::new();
     for ((finding, diagnostic), comment) in selected.iter().zip(suppression_edits(&selected, file))
     {

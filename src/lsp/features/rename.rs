@@ -13,7 +13,7 @@ use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
 use crate::base::source::{FileId, Sources};
-use crate::edit::quote_like;
+use crate::edit::{Protection, quote_like};
 use crate::linter::lint::lint_as_update;
 use crate::ops::lint::fix::Patch;
 
@@ -26,6 +26,7 @@ pub(crate) enum RenameError {
     AmbiguousProfile(String),
     Duplicate { profile: String, name: String },
     UsedInContext(String),
+    Protected(String, Protection),
     Alias,
     SideEffect(String),
     Rejected(String),
@@ -41,6 +42,9 @@ impl fmt::Display for RenameError {
             Self::Duplicate { profile, name } => write!(f, "{profile} already defines {name}"),
             Self::UsedInContext(file) => {
                 write!(f, "the name is also used in the read-only context file {file}")
+            }
+            Self::Protected(file, protection) => {
+                write!(f, "cannot edit {file}: {}", protection.describe())
             }
             Self::Alias => f.write_str("cannot rename a value that is shared through a YAML alias"),
             Self::SideEffect(file) => write!(f, "the rename would have side effects in {file}"),
@@ -117,6 +121,12 @@ pub(crate) fn rename(
     let context_files = analysis.files.get(analysis.folder_file_count..).unwrap_or_default();
     if let Some(file) = context_files.iter().find(|file| edits.contains_key(&file.file)) {
         return Err(RenameError::UsedInContext(file.source.name().to_owned()));
+    }
+    for file in edits.keys() {
+        if let Some(protection) = uris.find_protection(*file) {
+            let name = analysis.sources.get(*file).name().to_owned();
+            return Err(RenameError::Protected(name, protection));
+        }
     }
     let documents = definers.iter().map(|definer| (definer.file, definer.document.index));
     verify_rename(analysis, [&definer_edits, &edits], (symbol, new), &documents.collect())?;

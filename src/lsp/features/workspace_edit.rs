@@ -10,6 +10,7 @@ use lsp_types::{
 use super::PositionConverter;
 use crate::base::finding::Edit;
 use crate::base::source::FileId;
+use crate::edit::Protection;
 
 /// How the client identifies documents.
 pub(crate) trait DocumentUris {
@@ -18,6 +19,9 @@ pub(crate) trait DocumentUris {
 
     /// The version of an open document.
     fn version(&self, file: FileId) -> Option<i32>;
+
+    /// Why the commands would refuse to write a file.
+    fn find_protection(&self, file: FileId) -> Option<Protection>;
 
     /// Whether the client supports versioned edits.
     fn is_versioned(&self) -> bool;

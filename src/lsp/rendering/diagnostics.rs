@@ -25,7 +25,12 @@ impl RenderedFolder {
             let Some(file) = files.find(|file| sources.get(*file).path() == buffer.path()) else {
                 continue;
             };
-            let uris = ClientDocuments { open: BTreeMap::new(), versioned: false, sources };
+            let uris = ClientDocuments {
+                open: BTreeMap::new(),
+                versioned: false,
+                sources,
+                rendered_inputs: &self.inputs,
+            };
             let hunks = compare_sources(sources.get(file), buffer);
             let known = diagnostics.len();
             for mut diagnostic in features::diagnostics(findings, file, sources, &uris, encoding) {

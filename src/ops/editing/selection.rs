@@ -84,8 +84,7 @@ pub(crate) enum EditError {
 
 impl EditError {
     pub(crate) fn undecodable(item: &DecodedObject<'_>) -> Self {
-        let object = messages::describe_object(item);
-        Self::Undecodable { object }
+        Self::Unresolved { reason: messages::describe_unreadable(item) }
     }
 }
 
@@ -141,7 +140,7 @@ pub(in crate::ops) fn require_editable<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
 ) -> Result<(), EditError> {
-    if !item.is_decoded() {
+    if !item.is_editable() {
         return Err(EditError::undecodable(item));
     }
     match snapshot.input.unclear_with(item) {

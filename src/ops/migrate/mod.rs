@@ -139,8 +139,8 @@ fn migrate_profile(
     let root = parent.map_or(profile_spec, |parent| &parent.profile);
     let kind = *root.provider_type;
     let definitions = &root.machine_capabilities;
-    if item.document.incomplete || !item.is_decoded() {
-        return Err(messages::describe_undecodable(&title).into());
+    if item.document.incomplete || !item.is_editable() {
+        return Err(messages::describe_unreadable(item).into());
     }
     let extension = ProfileExtension::new(item, kind, rules);
     let known = extension.as_ref().or_else(|| parent?.provided.as_ref());

@@ -32,6 +32,7 @@ use crate::base::sanitize;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::linter::lint::{FixCounts, Fixable, LintOutcome, Summary};
+use crate::output::secrets::hide_in_findings;
 use crate::output::{Document, TerminalOptions};
 
 use crate::output::runner_commands::escape_runner_commands;
@@ -131,21 +132,7 @@ pub fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    if sources.list_rendered_secrets().is_empty() {
-        return write_format(format, outcome, sources, options, out);
-    }
-    let mut report = Vec::new();
-    write_format(format, outcome, sources, options, &mut report)?;
-    out.write_all(&sources.hide_rendered_secrets(report))
-}
-
-fn write_format(
-    format: FindingFormat,
-    outcome: &LintOutcome,
-    sources: &Sources,
-    options: FindingDisplayOptions<'_>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+    let outcome = &*hide_in_findings(outcome, &sources.list_message_secrets());
     match format {
         FindingFormat::Human => human::write(outcome, sources, options, out),
         FindingFormat::Compact => compact::write(outcome, sources, options, out),

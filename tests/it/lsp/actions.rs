@@ -259,3 +259,33 @@ fn actions_are_deduplicated() {
     // The child's finding follows from the parent's, and has no diagnostic of its own.
     assert_eq!(corrections[0]["diagnostics"].as_array().unwrap().len(), 1, "{answer}");
 }
+
+#[test]
+fn no_edit_is_offered_for_a_file_that_the_commands_do_not_write() {
+    let sops = "sops:\n  mac: ENC[AES256_GCM,data:bWFj,type:str]\n";
+    let read = |name: &str| {
+        std::fs::read_to_string(root().join("testdata/cases/edit/protected-files").join(name))
+            .unwrap()
+    };
+    let [profile, misspelled] = ["profile.yaml", "shoot.yaml"].map(read);
+    let shoot = misspelled.replace("Region", "region");
+    for (addition, reason) in
+        [("", None), (sops, Some("SOPS metadata")), ("  seedName: ${SEED}\n", Some("template"))]
+    {
+        let dir =
+            Dir::with(&[("profile.yaml", &profile), ("shoot.yaml", &(shoot.clone() + addition))]);
+        let mut client = Client::new(dir.path(), &json!({}));
+        let uri = client.open(&dir.path().join("profile.yaml"), &profile);
+        let position = after(&profile, "name: smal");
+        let params = json!({"textDocument": {"uri": uri}, "position": position, "newName": "tiny"});
+        let answer = client.call("textDocument/rename", &params);
+        let refusal = answer["error"]["message"].as_str();
+        assert_eq!(refusal.is_some(), reason.is_some(), "{answer}");
+        assert!(refusal.unwrap_or_default().contains(reason.unwrap_or_default()), "{answer}");
+
+        let text = misspelled.clone() + addition;
+        let uri = client.open(&dir.path().join("shoot.yaml"), &text);
+        let all = actions(&mut client, &uri, &after(&text, "Regi"), 1);
+        assert_eq!(all.is_empty(), reason.is_some(), "{all:?}");
+    }
+}

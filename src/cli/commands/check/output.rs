@@ -15,6 +15,7 @@ use crate::input::repository::{FileTree, SkippedFiles, is_manifest_name, walk_di
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 use crate::output::json;
 use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
+use crate::output::secrets::MaskedJson;
 use crate::output::views::check::CheckReport;
 use crate::output::views::diff::ReportExtent;
 
@@ -66,10 +67,7 @@ pub(super) fn write_report(
     now: Time,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
-    let render = |format, is_terminal| {
-        let report = format_report(args, format, result, now, is_terminal, io)?;
-        io::Result::Ok(result.1.hide_rendered_secrets(report))
-    };
+    let render = |format, is_terminal| format_report(args, format, result, now, is_terminal, io);
     let mut stdout = Vec::new();
     for Destination { format, file } in destinations {
         let bytes = render(*format, file.is_none() && io.stdout_terminal)?;
@@ -94,6 +92,9 @@ fn format_report(
     io: &Io<'_>,
 ) -> io::Result<Vec<u8>> {
     let quiet = args.display.quiet;
+    let secrets = sources.list_message_secrets();
+    let changes = || report.change_report().without_secrets(&secrets);
+    let data = || MaskedJson { report: report.json(sources), secrets: secrets.clone() };
     let format = match format {
         CheckFormat::Human => {
             let is_unlimited = args.expand || args.max_impacts == 0;
@@ -101,16 +102,16 @@ fn format_report(
                 max_impacts: Limit::unless(is_unlimited, args.max_impacts).to_count(),
             };
             let options = io.render_options(io.color(is_terminal, args.display.color));
-            let mut text = report.change_report().document(extent).quiet(quiet).text(options);
+            let mut text = changes().document(extent).quiet(quiet).text(options);
             if args.verbose {
                 text += &report.files_text();
             }
             return Ok(text.into_bytes());
         }
-        CheckFormat::Markdown => return Ok(report.change_report().markdown().into_bytes()),
+        CheckFormat::Markdown => return Ok(changes().markdown().into_bytes()),
         CheckFormat::Json => {
             let mut bytes = Vec::new();
-            json::write_report(&report.json(sources), &mut bytes)?;
+            json::write_report(&data(), &mut bytes)?;
             return Ok(bytes);
         }
         CheckFormat::Html => {
@@ -122,14 +123,8 @@ fn format_report(
                 now,
                 is_time_explicit: args.clock.now.is_some(),
             };
-            return Ok(pages::render_diff_page(
-                &report.change_report(),
-                &compared,
-                Vec::new(),
-                &report.json(sources),
-                quiet,
-            )
-            .into_bytes());
+            return Ok(pages::render_diff_page(&changes(), &compared, Vec::new(), &data(), quiet)
+                .into_bytes());
         }
         CheckFormat::Compact => FindingFormat::Compact,
         CheckFormat::Sarif => FindingFormat::Sarif,

@@ -16,6 +16,7 @@ use crate::input::landscapes::LandscapeManifests;
 use crate::input::runner::{InputRequest, Loader, for_each_landscape, require_one_landscape};
 use crate::ops::maintain;
 use crate::output::pages;
+use crate::output::secrets::MaskedJson;
 use crate::output::views::diff::{ChangeReport, DiffReport};
 
 use args::{DiffArgs, DiffFormat};
@@ -100,6 +101,10 @@ fn print_assessment(
     let quiet = args.display.quiet;
     let now = assessment.policy.now;
     let report = |expand| ChangeReport::from_assessment(assessment, sources, expand);
+    let data = || MaskedJson {
+        report: DiffReport::new(assessment, sources),
+        secrets: sources.list_message_secrets(),
+    };
     let text = match args.format {
         DiffFormat::Human => {
             let document = report(args.expand).document(args.extent());
@@ -122,11 +127,11 @@ fn print_assessment(
                 &report(args.expand),
                 &args.compared(now),
                 calendars.collect(),
-                &DiffReport::new(assessment, sources),
+                &data(),
                 quiet,
             )
         }
-        DiffFormat::Json => return io.print_json(&DiffReport::new(assessment, sources)),
+        DiffFormat::Json => return io.print_json(&data()),
     };
     io.stdout.write_all(text.as_bytes())
 }

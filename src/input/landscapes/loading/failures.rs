@@ -69,6 +69,12 @@ pub(crate) fn resolve_failures(
             let problem = format!("was not rendered at {revision}: {error}");
             let help = "put the archives of both versions into `charts/`";
             loader.add_gap(file, &problem, help, true);
+        } else if matches!(error, RenderError::ComparedCiphertext) {
+            let message = format!(
+                "{} was encrypted at {revision}, so its objects were validated as new",
+                loader.display_name(file)
+            );
+            loader.add_note(file, UNRENDERED_EDIT, message, "");
         } else {
             return Err(describe_fatal(loader, failure, landscape, label));
         }

@@ -17,6 +17,7 @@ use crate::input::landscapes::loading::loaded::LoadedSources;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::placeholders::mark_deployed;
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::input::landscapes::rendering::secrets::read_secret_files;
 use crate::input::landscapes::rendering::variables::Variables;
 
 #[derive(Default)]
@@ -51,6 +52,7 @@ pub(crate) fn render_unit(
     }
     let parts = std::mem::take(&mut unit.parts);
     let mut output = load_parts(loader, revision, parts, &definitions, loaded);
+    let secrets = read_secret_files(revision.tree, definitions.iter());
     for manifest in &mut output.manifests {
         let mut withheld = BTreeSet::new();
         if let Some(variables) = &unit.variables {
@@ -58,6 +60,7 @@ pub(crate) fn render_unit(
             withheld = problems.withheld;
             unit.defects.extend(problems.defects);
             *manifest = loader.substitute(*manifest, variables);
+            loader.record_secrets(manifest.file, &secrets);
         }
         if !withheld.is_empty() {
             output.withheld.insert(manifest.file, withheld);

@@ -4,17 +4,22 @@ use std::collections::BTreeMap;
 
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::ciphertext::{EncryptedValues, StandIns, digest};
+use crate::input::landscapes::files::ciphertext::{EncryptedValues, StandIns, ValueType, digest};
+use crate::input::landscapes::files::content::contains_gardener_objects;
+use crate::input::landscapes::rendering::comparisons::MARKER;
 use crate::input::landscapes::rendering::varying_objects::TrialOutputs;
 
 /// Runs Helm with other texts for the values files. The flag says whether it enforces the schema.
 type RunHelm<'r> = &'r dyn Fn(BTreeMap<String, String>, bool) -> Result<String, RenderError>;
+/// Gets other texts for the values files, and the output of an earlier run.
+type ComparesMarker<'r> = &'r dyn Fn(BTreeMap<String, String>, &str) -> Result<bool, RenderError>;
 
 pub(super) struct EncryptedRelease<'r> {
     pub values: &'r EncryptedValues,
     /// Whether the values have to match a schema.
     pub has_schema: bool,
     pub run_helm: RunHelm<'r>,
+    pub compares_marker: ComparesMarker<'r>,
 }
 
 impl EncryptedRelease<'_> {
@@ -46,12 +51,33 @@ impl EncryptedRelease<'_> {
         let has_varied = |ciphertext: &&str| {
             accepted.iter().any(|other| other[ciphertext] != accepted[0][ciphertext])
         };
+        let is_compared = self.is_compared(accepted[0], &outputs[0])?;
+        if is_compared && !outputs.iter().any(|output| contains_gardener_objects(output)) {
+            return Err(RenderError::ComparedCiphertext);
+        }
         let trial_outputs = TrialOutputs {
             outputs: &outputs,
-            is_conclusive: ciphertexts.iter().all(has_varied),
+            is_compared,
+            is_conclusive: !is_compared && ciphertexts.iter().all(has_varied),
             ciphertext_digest: digest(&ciphertexts),
         };
         Ok(trial_outputs.merge(&|| self.run_unvalidated(accepted[0]).ok()))
+    }
+
+    /// Whether the template of a Gardener object compares an encrypted text or number. The trials
+    /// already have both values of a boolean.
+    fn is_compared(&self, stand_ins: &StandIns<'_>, output: &str) -> Result<bool, RenderError> {
+        let mut marked = stand_ins.clone();
+        for (ciphertext, value_type) in &self.values.types {
+            match value_type {
+                ValueType::Boolean => None,
+                ValueType::Number => marked.insert(ciphertext, MARKER.into()),
+                ValueType::Text | ValueType::Any => {
+                    marked.insert(ciphertext, MARKER.to_string().into())
+                }
+            };
+        }
+        Ok(marked != *stand_ins && (self.compares_marker)(self.values.fill(&marked), output)?)
     }
 
     /// Enforces the values schema for the clear values. Returns the output of the first trial if the

@@ -2,12 +2,14 @@
 
 pub(super) mod archives;
 mod chart_roles;
+mod comparisons;
 pub(super) mod dependency_build;
 mod encrypted_release;
 pub(super) mod expressions;
 pub(super) mod helm;
 mod helmignore;
 pub(super) mod kustomize;
+pub(super) mod object_templates;
 pub(super) mod queries;
 pub(super) mod render;
 pub(super) mod render_input;

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
-use crate::base::model::object::{API_VERSION, ObjectKind};
+use crate::base::model::object::{API_VERSION, GROUP, ObjectKind};
 use crate::base::secrets::{SecretInputs, is_secret_variable, mentions_secrets};
 use crate::base::threads::lock;
 use crate::base::yaml;
@@ -25,6 +25,7 @@ use crate::input::landscapes::rendering::archives::{
     ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
 };
 use crate::input::landscapes::rendering::chart_roles::ChartRole;
+use crate::input::landscapes::rendering::comparisons::{GUARD, guard_comparisons};
 use crate::input::landscapes::rendering::dependency_build::{
     BuildCache, BuiltDependencies, DependencyBuild, Files,
 };
@@ -34,15 +35,18 @@ use crate::input::landscapes::rendering::helm::{
 };
 use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
 use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
+use crate::input::landscapes::rendering::object_templates::{
+    blank_other_templates, list_object_templates,
+};
 use crate::input::landscapes::rendering::render_input::RenderInput;
 use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
-use crate::input::landscapes::rendering::secrets::SecretWords;
+use crate::input::landscapes::rendering::secrets::{SecretWords, read_secret_files};
 use crate::input::landscapes::rendering::unpacked_dependencies::plan_verification;
 use crate::input::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
 use crate::input::repository::{
-    FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
+    FileTree, SkipReason, is_manifest_name, is_within, join_path, list_parents, split_path,
 };
 
 /// Starts the names of the temporary files with values.
@@ -515,8 +519,47 @@ impl RenderJob {
             }
             job.run_renderers(tree, options)
         };
-        EncryptedRelease { values, has_schema: self.validates_values(), run_helm: &run_helm }
-            .render()
+        let compares_marker = |files, output: &str| {
+            let mut job = self.duplicate();
+            job.generated.extend(files);
+            job.compares_marker(output, tree, options)
+        };
+        let has_schema = self.validates_values();
+        EncryptedRelease {
+            values,
+            has_schema,
+            run_helm: &run_helm,
+            compares_marker: &compares_marker,
+        }
+        .render()
+    }
+
+    /// Whether a template that may render a Gardener object compares a value that has the marker.
+    /// `output` is what the chart renders with other stand-ins.
+    fn compares_marker(
+        &self,
+        output: &str,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<bool, RenderError> {
+        let mut job = self.with_chart_files(tree, &self.list_files(tree));
+        let kept = list_object_templates(output).unwrap_or_default();
+        blank_other_templates(&job.target, &mut job.generated, &kept, output);
+        let mut has_objects = false;
+        for (path, text) in &mut job.generated {
+            if self.classify(path) == ChartRole::Template {
+                has_objects |= text.contains(GROUP) || kept.contains(split_path(path).1);
+                *text = guard_comparisons(text);
+            }
+        }
+        if !has_objects {
+            return Ok(false);
+        }
+        job.generated.insert(resolve_path(&job.target, "templates/_cpcap.tpl")?, GUARD.to_owned());
+        match job.run_renderers(tree, options) {
+            Err(RenderError::Renderer(_, ProcessError::Failed(_))) => Ok(true),
+            output => output.map(|_| false),
+        }
     }
 
     /// Runs the renderer and the post-renderers. An error may quote secrets.
@@ -743,11 +786,20 @@ impl RenderJob {
                     ChartRole::Data | ChartRole::Template
                 )
         };
-        !self.secret_files.is_empty()
+        self.reads_secret_files(tree)
             || self.generated.values().any(|text| mentions_secrets(text))
             || self.inputs.iter().filter(is_rendered).any(|input| {
                 input.path.ends_with(".tgz") || mentions_secrets(&tree.read_lossy(&input.path))
             })
+    }
+
+    /// Whether the job gets the data of a Secret, or a file that git decrypts.
+    pub(crate) fn reads_secret_files(&self, tree: &FileTree) -> bool {
+        !self.secret_files.is_empty() || self.list_paths().any(|path| tree.is_secret(path))
+    }
+
+    fn list_paths(&self) -> impl Iterator<Item = &String> {
+        self.inputs.iter().map(|input| &input.path).chain(&self.definitions)
     }
 
     /// Returns the role of the file that Helm gets at `destination`.
@@ -778,7 +830,8 @@ impl RenderJob {
 
     /// Returns the secrets that the renderer may pass on under another key.
     pub(crate) fn list_secret_inputs(&self, tree: &FileTree) -> SecretInputs {
-        let mut secrets = self.secret_values.clone();
+        let mut secrets = read_secret_files(tree, self.list_paths());
+        secrets.extend(&self.secret_values);
         let is_helm = self.renderer == Renderer::Helm;
         if !is_helm && !self.may_copy_secrets {
             return secrets;
@@ -805,42 +858,56 @@ impl RenderJob {
         flags.filter_map(|flag| flag.strip_prefix("--set=").or(flag.strip_prefix("--set-string=")))
     }
 
-    fn secret_words(&self, tree: &FileTree) -> SecretWords {
-        let mut words = SecretWords::default();
-        if !self.may_hold_secrets(tree) {
-            return words;
-        }
-        let mut files: Vec<(String, String)> = self.generated.clone().into_iter().collect();
+    /// Returns the generated files and the inputs, with the files in archives.
+    fn list_files(&self, tree: &FileTree) -> Vec<ChartFile> {
+        let generated = self.generated.clone().into_iter();
+        let mut files: Vec<_> = generated.map(|(path, text)| ChartFile { path, text }).collect();
         for RenderInput { path, destination } in &self.inputs {
             if is_archive(path)
                 && let Some(members) = unpack(tree, path, destination)
             {
-                files.extend(members.into_iter().map(|file| (file.path, file.text)));
+                files.extend(members);
             } else {
-                files.push((destination.clone(), tree.read_lossy(path)));
+                files.push(ChartFile { path: destination.clone(), text: tree.read_lossy(path) });
             }
         }
-        for (path, text) in files {
-            if self.renderer == Renderer::Helm {
-                match self.classify(&path) {
-                    ChartRole::Data => words.add_file(&text),
-                    ChartRole::Template => words.add_template(&text),
-                    ChartRole::Schema => words.allow_schema(&text),
-                    ChartRole::Description => {}
+        files
+    }
+
+    /// Collects what an error must not quote: each value that an excerpt would hide, and every
+    /// value that may feed a Secret.
+    fn secret_words(&self, tree: &FileTree) -> SecretWords {
+        let mut words = SecretWords::default();
+        let has_secrets = self.may_hold_secrets(tree);
+        let is_helm = self.renderer == Renderer::Helm;
+        for ChartFile { path, text } in self.list_files(tree) {
+            let is_manifest = || {
+                !is_helm && is_manifest_name(&path) && (has_kind(&text) || path == self.entry_file)
+            };
+            let role = if is_helm { self.classify(&path) } else { ChartRole::Data };
+            match role {
+                ChartRole::Data if has_secrets && (!is_manifest() || mentions_secrets(&text)) => {
+                    words.add_file(&text);
                 }
-                continue;
+                ChartRole::Data => words.add_hidden_values(&text),
+                ChartRole::Template => words.add_template(&text),
+                ChartRole::Schema => words.allow_schema(&text),
+                ChartRole::Description => {}
             }
-            let is_manifest =
-                is_manifest_name(&path) && (has_kind(&text) || path == self.entry_file);
-            if !is_manifest || mentions_secrets(&text) {
-                words.add_file(&text);
-            }
+        }
+        for value in read_secret_files(tree, self.list_paths()).to_vec() {
+            words.add_values(&value);
         }
         for assignment in self.list_assignments() {
-            words.add_file(assignment);
+            if has_secrets {
+                words.add_file(assignment);
+            } else {
+                words.add_hidden_values(&assignment.replacen('=', ": ", 1));
+            }
         }
-        for input in &self.inputs {
-            words.allow(split_path(&input.path).1);
+        for RenderInput { path, .. } in &self.inputs {
+            let names = list_parents(path).chain([path.as_str(), split_path(path).1]);
+            names.for_each(|name| words.allow(name));
         }
         words
     }

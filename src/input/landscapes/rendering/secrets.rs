@@ -7,9 +7,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-use crate::base::secrets::{SecretSpans, strip_comments};
+use crate::base::secrets::{MaskedSource, SecretInputs, SecretSpans, strip_comments};
+use crate::base::source::Source;
+use crate::base::text::KnownSecrets;
 use crate::input::landscapes::files::hunks::contains_word;
-use crate::input::repository::split_path;
+use crate::input::repository::{FileTree, split_path};
 
 const MASK: &str = "***";
 /// Shorter words are masked only if they stand alone.
@@ -17,6 +19,8 @@ const MIN_PART_LENGTH: usize = 4;
 const MIN_GENERATED_LENGTH: usize = 6;
 const MIN_SENTENCE_WORDS: usize = 3;
 const MAX_LINE_DIGITS: usize = 5;
+/// Finding the keys above each line of a longer file takes too long.
+const MAX_CLASSIFIED_LINES: usize = 5000;
 const PUNCTUATION: [char; 3] = ['.', ':', ';'];
 /// No error quotes these parts of a schema, which may have been generated from real values.
 const SCHEMA_ANNOTATIONS: [&str; 5] = ["$comment", "default", "description", "examples", "title"];
@@ -26,6 +30,18 @@ const QUOTES: [char; 3] = ['"', '\'', '`'];
 /// The values of these keys describe structure, and are needed to understand an error.
 const STRUCTURAL_KEYS: [&str; 8] =
     ["apiVersion", "kind", "name", "namespace", "op", "path", "resources", "type"];
+
+/// Returns the values of those `paths` that git decrypts.
+pub(crate) fn read_secret_files<'p>(
+    tree: &FileTree,
+    paths: impl Iterator<Item = &'p String>,
+) -> SecretInputs {
+    let mut secrets = SecretInputs::default();
+    for path in paths.filter(|path| tree.is_secret(path)) {
+        secrets.add_secret_file(&tree.read_lossy(path));
+    }
+    secrets
+}
 
 /// The words of files that may hold secrets. Files are not parsed, because they may be invalid.
 #[derive(Default)]
@@ -56,6 +72,27 @@ impl SecretWords {
             let words = secret.split(|c| is_delimiter(c) || c == '=');
             self.recognized.extend(words.map(|word| trim_syntax(word).to_owned()));
         }
+        self.add_values(&text);
+    }
+
+    /// Adds only the values that an excerpt of the file would hide.
+    pub(crate) fn add_hidden_values(&mut self, text: &str) {
+        let source = Source::new("", strip_comments(text));
+        let line_count = source.line_starts().len();
+        if line_count > MAX_CLASSIFIED_LINES {
+            return self.add_file(text);
+        }
+        let kind = source.classify_for_excerpts();
+        let mut masked = MaskedSource::new(&source, kind, KnownSecrets::default());
+        for line in 0..line_count {
+            for range in masked.find_hidden(source.line_span(line).range(), &[]) {
+                // An inline patch has keys of its own.
+                self.add_values(&source.text().get(range).unwrap_or_default().replace("\\n", "\n"));
+            }
+        }
+    }
+
+    pub(crate) fn add_values(&mut self, text: &str) {
         for line in text.replace("\\n", " ").lines() {
             let words = list_value_words(line);
             let is_sentence = words.len() >= MIN_SENTENCE_WORDS && !line.contains(['{', '[']);

@@ -25,7 +25,9 @@ pub(crate) fn depends_on_ciphertext(document: &str) -> bool {
 pub(super) struct TrialOutputs<'t> {
     /// There is at least one.
     pub outputs: &'t [String],
-    /// Whether the chart has accepted two stand-ins for each value.
+    /// Whether a template compares an encrypted value, which may then select any field.
+    pub is_compared: bool,
+    /// Whether the chart has accepted two stand-ins for each value, and compares none.
     pub is_conclusive: bool,
     pub ciphertext_digest: String,
 }
@@ -89,7 +91,7 @@ impl TrialOutputs<'_> {
         let is_gardener = contains_gardener_objects(&first.text);
         // One render does not show which of its fields have a stand-in.
         if is_gardener
-            && versions.len() == 1
+            && (versions.len() == 1 || self.is_compared)
             && let Some(spec) = merged.get_mut("spec")
         {
             *spec = self.create_placeholder(&objects);

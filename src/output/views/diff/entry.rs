@@ -141,6 +141,16 @@ impl ReportEntry {
         self.similar.extend(similar);
     }
 
+    /// Calls `edit` with each text that may quote a value.
+    pub(super) fn edit_texts(&mut self, edit: &dyn Fn(&mut String)) {
+        edit(&mut self.text);
+        self.regions.iter_mut().for_each(edit);
+        self.details.iter_mut().for_each(|detail| edit(&mut detail.text));
+        self.diff.iter_mut().for_each(|line| edit(&mut line.text));
+        self.affected.iter_mut().flat_map(|shoot| &mut shoot.pools).for_each(edit);
+        self.similar.iter_mut().for_each(|entry| entry.edit_texts(edit));
+    }
+
     /// Marks a risk that fails the command.
     pub(crate) fn failing(mut self, fails: bool) -> Self {
         if fails {

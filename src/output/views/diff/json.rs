@@ -331,7 +331,7 @@ impl<'a> DiffReport<'a> {
         }
         let questions = comparison.open.iter().chain(assessment.risk_questions.iter().copied());
         let objects = comparison.objects.iter();
-        let secrets = sources.list_rendered_secrets();
+        let secrets = sources.list_known_secrets();
         let findings = list_findings(assessment, sources);
         let affected = AffectedCounts::new(assessment);
         Self {

@@ -19,6 +19,7 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
+use crate::base::text::KnownSecrets;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::plan::{
     ChangeState, ChangedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
@@ -91,7 +92,7 @@ impl ChangeReport {
         let objects = &assessment.comparison.objects;
         let skips_checks = summary.verdict() < Verdict::Incomplete
             && objects.iter().any(|object| object.item.is_shoot());
-        Self {
+        let report = Self {
             command: "cpcap diff",
             status,
             headline,
@@ -111,7 +112,22 @@ impl ChangeReport {
             acceptances: Vec::new(),
             title: summary::page_title(&assessment.comparison.objects, sources),
             matrices: list_matrices(assessment, sources),
+        };
+        report.without_secrets(&sources.list_message_secrets())
+    }
+
+    pub(crate) fn without_secrets(mut self, secrets: &KnownSecrets) -> Self {
+        let hide = |text: &mut String| secrets.hide_in(text);
+        hide(&mut self.headline);
+        hide(&mut self.hint);
+        self.landscapes.iter_mut().for_each(|landscape| hide(&mut landscape.headline));
+        self.entries.iter_mut().for_each(|entry| entry.edit_texts(&hide));
+        for row in &mut self.timeline.rows {
+            hide(&mut row.what);
+            row.flavors.iter_mut().chain(&mut row.names).for_each(hide);
+            row.shoots.iter_mut().chain(&mut row.shoots_by_landscape).for_each(hide);
         }
+        self
     }
 
     /// Returns the coverage and the totals.
@@ -152,7 +168,7 @@ pub(crate) fn list_entries(
 }
 
 pub(crate) fn list_matrices(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ChangeMatrix> {
-    let secrets = sources.list_rendered_secrets();
+    let secrets = sources.list_known_secrets();
     let matrices = assessment.comparison.objects.iter().filter_map(|object| {
         let mut title = messages::object_title(object, sources);
         title.extend(assessment.policy.landscape.map(|name| format!(", in {name}")));

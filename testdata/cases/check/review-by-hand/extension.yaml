@@ -13,8 +13,8 @@ spec:
   extensions:
   - type: forwarder
     providerConfig:
-      endpoint: https://logs.example.org/a/path/that/is/longer/than/a/line/of/the/report/and/differs/at/its/end/v2
-      note: "``` <b>@team</b>"
+      issuer: https://logs.example.org/a/path/that/is/longer/than/a/line/of/the/report/and/differs/at/its/end/v2
+      reason: "``` <b>@team</b>"
       headers: {Authorization: Bearer hunter2}
       proxy: https://shop:hunter2@proxy.example.org
       webhookURL: https://chat.example.org/hunter2

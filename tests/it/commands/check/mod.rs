@@ -3,11 +3,14 @@
 mod agreement;
 mod argo_cd;
 mod chart_dependencies;
+mod compared_ciphertext;
 #[cfg(unix)]
 mod confinement;
 mod copies;
 mod edits;
 mod field_mutation;
+#[cfg(unix)]
+mod filtered_files;
 mod first_lines;
 mod flux;
 mod flux_builds;

@@ -130,6 +130,26 @@ fn decode_json(report: String) -> String {
     serde_json::from_str::<Value>(&report).map_or(report, |json| format!("{json:#}"))
 }
 
+/// Fails unless each file that a JSON report or a GitHub annotation names is in the work tree.
+pub(super) fn assert_paths_exist(dir: &Dir, report: &str) {
+    let annotations = report.lines().filter(|line| line.starts_with("::"));
+    let annotated = annotations.filter_map(|line| line.split_once(" file=")?.1.split(',').next());
+    let mut names: Vec<String> = annotated.map(str::to_owned).collect();
+    let mut pending: Vec<Value> = serde_json::from_str(report).into_iter().collect();
+    while let Some(value) = pending.pop() {
+        names.extend(
+            ["file", "path", "uri"].iter().filter_map(|key| Some(value[key].as_str()?.to_owned())),
+        );
+        pending.extend(value.as_array().into_iter().flatten().cloned());
+        pending.extend(value.as_object().into_iter().flat_map(|map| map.values().cloned()));
+    }
+    for name in names {
+        // The name of a rendered object is `REVISION:PATH@LANDSCAPE#OBJECT`.
+        let path = name.split(['@', '#']).next().unwrap().rsplit(':').next().unwrap();
+        assert!(dir.path().join(path).exists(), "{name}\n{report}");
+    }
+}
+
 fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
     dir.write(name, text);
     let base = Dir::with(&[(name, &git(dir.path(), &["show", &format!("HEAD:{name}")]))]);
@@ -148,6 +168,9 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
     add(&["migrate", ".", "--diff"]);
     for command in &commands {
         let ran = dir.run(&command.iter().map(String::as_str).collect::<Vec<_>>());
+        if command[0] == "lint" {
+            assert_paths_exist(dir, &ran.stdout);
+        }
         let output = decode_json(ran.stdout) + &ran.stderr;
         assert!(!output.contains(MARKER), "{command:?}\n{text}\n{output}");
     }
@@ -172,8 +195,9 @@ pub(super) fn assert_no_marker_in_check(dir: &Dir, text: &str) {
     let flags: Vec<&str> = flags.iter().map(String::as_str).collect();
     let stderr = dir.run(&[&["check", "--expand"], &flags[..]].concat()).stderr;
     for format in formats("check") {
-        let report =
-            decode_json(fs::read_to_string(reports.path().join(&format)).unwrap()) + &stderr;
+        let report = fs::read_to_string(reports.path().join(&format)).unwrap();
+        assert_paths_exist(dir, &report);
+        let report = decode_json(report) + &stderr;
         assert!(!report.contains(MARKER), "check as {format}\n{text}\n{report}");
     }
 }
@@ -249,6 +273,12 @@ fn reports_show_harmless_values() {
             if [text, &previous].iter().any(|text| text.contains("secretName: {")) {
                 return assert_no_marker(dir, name, text);
             }
+            // Of unknown configuration that is added or removed as a whole, only the keys are shown.
+            let has_config = |text: &str| text.contains("      providerConfig: {");
+            let is_known = [text, &previous].iter().any(|text| text.contains("{\"secretName\":"));
+            if has_config(text) != has_config(&previous) && !is_known {
+                return assert_no_marker(dir, name, text);
+            }
             for format in ["human", "markdown", "html", "json"] {
                 let report = dir.run(&["check", "--expand", "--format", format]).stdout;
                 // JSON does not list the old value of a routine edit.
@@ -293,8 +323,11 @@ fn a_secret_variable_stays_hidden_where_it_is_substituted() {
 
 #[test]
 fn a_changed_address_keeps_its_host() {
-    let shoot = fixture("shoot.yaml");
+    let extension = "  extensions:\n  - type: audit\n    providerConfig:\n      mode: plain\n";
+    let shoot = fixture("shoot.yaml") + extension;
     let dir = plain_repository(&[]);
+    dir.write("shoot.yaml", &shoot);
+    commit(&dir);
     for (setting, expected) in [
         ("url: ssh://git@git.example/fleet", "ssh://(hidden)@git.example/fleet"),
         ("url: bot:SECRET@git.example:22", "(hidden)@git.example:22"),
@@ -302,13 +335,11 @@ fn a_changed_address_keeps_its_host() {
         ("url: https://git.example/a?token=SECRET", "https://git.example/(hidden)"),
         ("url: https://git.example/a?sp=r&sig=SECRET", "https://git.example/(hidden)"),
         ("webhook: https://chat.example/SECRET", "https://chat.example/(hidden)"),
-        ("url: https://git.example?token=a@SECRET", "url: (hidden)"),
-        ("password: https://SECRET/a", "password: (hidden)"),
+        ("url: https://git.example?token=a@SECRET", "url: unset → (hidden)"),
+        ("password: https://SECRET/a", "password: unset → (hidden)"),
     ] {
         let setting = setting.replace("SECRET", MARKER);
-        let extension =
-            format!("  extensions:\n  - type: audit\n    providerConfig:\n      {setting}\n");
-        dir.write("shoot.yaml", format!("{shoot}{extension}"));
+        dir.write("shoot.yaml", format!("{shoot}      {setting}\n"));
         let report = dir.run(&["check"]).stdout;
         assert!(report.contains(expected) && !report.contains(MARKER), "{report}");
     }

@@ -4,13 +4,15 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use fastrand::Rng;
 
-use super::secrets::{MARKER, assert_no_marker_in_baseline, assert_no_marker_in_check};
+use super::secrets::{
+    MARKER, assert_no_marker_in_baseline, assert_no_marker_in_check, assert_paths_exist,
+};
 use super::{commit, fixture, plain_repository, replace_in, report_with};
 use crate::common::recorded::count_seeds;
 use crate::common::{Dir, formats};
 
-const CHART: &str = "apiVersion: v2\nname: web\nversion: 1.0.0\n";
-const EXTENSION: &str = "  extensions:\n  - type: audit\n    providerConfig:\n";
+pub(super) const CHART: &str = "apiVersion: v2\nname: web\nversion: 1.0.0\n";
+pub(super) const EXTENSION: &str = "  extensions:\n  - type: audit\n    providerConfig:\n";
 
 fn list_keys() -> Vec<String> {
     let generate = |seed| {
@@ -21,9 +23,10 @@ fn list_keys() -> Vec<String> {
 }
 
 /// The run must have a finding or a change, so that there is something to quote.
-fn assert_no_marker(dir: &Dir, text: &str) {
+pub(super) fn assert_no_marker(dir: &Dir, text: &str) {
     for format in formats("lint") {
         let ran = dir.run(&["lint", "--render", "--level=note", "--format", &format]);
+        assert_paths_exist(dir, &ran.stdout);
         assert!(!(ran.stdout.clone() + &ran.stderr).contains(MARKER), "{text}\n{}", ran.stdout);
     }
     let ran = dir.run(&["lint", "--render", "--diff", "--unsafe-fixes"]);
@@ -48,6 +51,38 @@ fn an_unchanged_neighbor_in_unknown_configuration_is_hidden() {
             assert_no_marker(&dir, &config);
             assert!(report_with(&dir, &["--expand"]).contains("second"), "{config}");
         }
+    }
+}
+
+#[test]
+fn configuration_that_is_added_removed_or_renamed_shows_only_its_keys() {
+    let shoot = fixture("shoot.yaml");
+    let extension = format!("{shoot}{EXTENSION}      mode: plain\n");
+    for key in list_keys() {
+        let setting = format!("{key}: zq{MARKER}");
+        let planted = format!("{extension}      {setting}\n");
+        let list = format!("{extension}      outputs:\n      - {{target: first}}\n");
+        for (old, new) in [
+            (&shoot, planted.clone()),
+            (&planted, planted.replace("    providerConfig:", "    providerConfg:")),
+            (&planted, planted.replace("type: audit", "type: trail")),
+            (&planted, planted.replace(&key, &format!("{key}2"))),
+            (&extension, format!("{extension}      sink: {{{setting}}}\n")),
+            (&extension, format!("{extension}      file: |\n        {setting}\n        a: b\n")),
+            (&list, format!("{list}      - {{{setting}}}\n")),
+        ] {
+            for [old, new] in [[old, &new], [&new, old]] {
+                let dir = plain_repository(&[]);
+                dir.write("shoot.yaml", old);
+                dir.write("README.md", "");
+                commit(&dir);
+                dir.write("shoot.yaml", new);
+                assert_no_marker_in_check(&dir, new);
+            }
+        }
+        let dir = plain_repository(&[]);
+        dir.write("shoot.yaml", &planted);
+        assert!(report_with(&dir, &[]).contains(&format!("{key}: (hidden)")));
     }
 }
 
@@ -197,29 +232,96 @@ fn a_credential_stays_hidden_under_another_key() {
 
 #[test]
 #[ignore = "requires helm"]
-fn a_word_from_an_encrypted_file_is_hidden_as_an_invalid_name() {
+fn a_secret_does_not_hide_a_file_or_a_shoot_of_the_same_name() {
+    let template = fixture("shoot.yaml")
+        .replace("name: web", "name: web-prod1")
+        .replace("m5.large", "{{ .Values.machine }}");
+    let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: cloud}\n\
+                  stringData: {{ toJson .Values.credentials }}\n";
+    let release = "helm: {chart: chart, values: [team-eu1/live.yaml]}";
+    let values = format!(
+        "machine: m5.large\ncredentials: {{a: team-eu1, b: web-prod1, c: zq{MARKER}, d: github.com}}\n"
+    );
+    let dir = Dir::with(&[
+        (
+            ".cpcap.yaml",
+            &format!("landscapes: [{{name: live, sources: [path: p.yaml, {release}]}}]"),
+        ),
+        ("p.yaml", &fixture("profile.yaml")),
+        ("chart/Chart.yaml", CHART),
+        ("chart/templates/shoot.yaml", &template),
+        ("chart/templates/secret.yaml", secret),
+        ("team-eu1/live.yaml", &values),
+    ]);
+    commit(&dir);
+    replace_in(&dir, "team-eu1/live.yaml", "m5.large", "m5.larg");
+    assert_no_marker(&dir, &values);
+    for format in formats("check") {
+        let report = dir.run(&["check", "--format", &format]).stdout;
+        assert!(report.contains("team-eu1/live.yaml") && !report.contains("(hidden)"), "{report}");
+    }
+    assert!(report_with(&dir, &[]).contains("garden-shop/web-prod1"));
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn clear_text_in_an_encrypted_file_is_shown() {
     let template = fixture("shoot.yaml").replace("m5.large", "{{ .Values.machine }}");
     let values = |machine: &str| {
         let ciphertext = "ENC[AES256_GCM,data:eA==,type:str]";
         format!("machine: {machine}\npassword: {ciphertext}\nsops:\n  mac: {ciphertext}\n")
     };
-    let dir = Dir::with(&[
-        (
-            ".cpcap.yaml",
-            "landscapes: [{name: live, sources: [path: profile.yaml, helm: {chart: chart}]}]\n",
-        ),
-        ("profile.yaml", &fixture("profile.yaml")),
-        ("chart/Chart.yaml", CHART),
-        ("chart/templates/shoot.yaml", &template),
-        ("chart/values.yaml", &values("m5.large")),
-    ]);
-    commit(&dir);
-    dir.write("chart/values.yaml", values("zqsesame"));
-    for command in ["lint", "check"] {
-        for format in formats(command) {
-            let ran = dir.run(&[command, "--format", &format]);
-            assert_eq!(ran.exit.code(), 1, "{}", ran.stderr);
-            assert!(!(ran.stdout.clone() + &ran.stderr).contains("zqsesame"), "{}", ran.stdout);
+    let dir = create_release(&template, &values("m5.large"));
+    write_secret(&dir, &values("m7.unknown"));
+    assert!(report_with(&dir, &[]).contains("`m7.unknown`"));
+
+    let settings =
+        "landscapes: [{name: live, sources: [path: profile.yaml, helm: {chart: chart}]}]";
+    dir.write(".cpcap.yaml", settings);
+    dir.write("chart/values.yaml", values("m7.unknown"));
+    let report = dir.run(&["lint"]).stdout;
+    assert!(report.contains("`m7.unknown`") && report.contains("machine: m7.unknown"), "{report}");
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn no_error_of_a_renderer_has_an_unknown_value() {
+    let shoot = fixture("shoot.yaml");
+    for key in list_keys() {
+        let values = format!("region: eu-west-1\n{key}: zq{MARKER}\n");
+        let schema = format!(r#"{{"properties": {{"{key}": {{"pattern": "^x"}}}}}}"#);
+        let patch = format!(
+            "resources: [shoot.yaml]\npatches:\n- target: {{kind: Shoot}}\n  patch: |\n    \
+             - op: add\n      path: /spec/{key}\n      value: zq{MARKER}\n    - op remove\n"
+        );
+        let unnamed =
+            format!("apiVersion: v1\nkind: ConfigMap\ndata: {{{key}: zq{MARKER}}}\n---\n{shoot}");
+        for (file, text, kept) in [
+            ("chart/values.schema.json", schema, "'^x'"),
+            (
+                "chart/templates/a.yaml",
+                format!("{{{{ range .Values.{key} }}}}{{{{ end }}}}"),
+                "range",
+            ),
+            ("chart/templates/a.yaml", "{{ fail (toJson .Values) }}".to_owned(), "eu-west-1"),
+            ("overlay/kustomization.yaml", patch, "`kustomize` failed"),
+            ("overlay/shoot.yaml", unnamed, "missing metadata.name"),
+        ] {
+            let sources = "path: profile.yaml, helm: {chart: chart}, kustomize: overlay";
+            let dir = Dir::with(&[
+                (".cpcap.yaml", &format!("landscapes: [{{name: live, sources: [{sources}]}}]")),
+                ("profile.yaml", &fixture("profile.yaml")),
+                ("chart/Chart.yaml", CHART),
+                ("chart/values.yaml", &values),
+                ("chart/templates/shoot.yaml", &shoot.replace("name: web", "name: db")),
+                ("overlay/kustomization.yaml", "resources: [shoot.yaml]"),
+                ("overlay/shoot.yaml", &shoot),
+            ]);
+            commit(&dir);
+            dir.write(file, &text);
+            assert_no_marker(&dir, &text);
+            let report = report_with(&dir, &[]);
+            assert!(report.starts_with('✗') && report.contains(kept), "{report}");
         }
     }
 }

@@ -39,6 +39,11 @@ impl ManifestLoader<'_> {
                     file,
                     "has encrypted values that a changed object depends on",
                 );
+            } else if is_dependent && has_unknown_spec(text) {
+                if let Some(path) = self.find_encrypted_origin(file) {
+                    let problem = "has encrypted values that can select any field of an object";
+                    self.add_gap(&path, problem, CLEAR_TEXT_HELP, false);
+                }
             } else if previous.is_some_and(depends_on_ciphertext) {
                 let problem = "was encrypted in the base, so its previous values were not compared";
                 if let Some(path) = self.find_encrypted_origin(file)
@@ -71,6 +76,10 @@ impl ManifestLoader<'_> {
         let paths = paths.filter_map(|path| self.head.relative_path(path));
         paths.max_by_key(|path| (is_encrypted(path), self.is_changed(path)))
     }
+}
+
+fn has_unknown_spec(text: &str) -> bool {
+    parse_documents(text).iter().any(|object| object["spec"].is_string())
 }
 
 fn has_new_ciphertext(text: &str, previous: &str) -> bool {

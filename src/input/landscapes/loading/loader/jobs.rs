@@ -8,6 +8,7 @@ use crate::base::model::object::GROUP;
 use crate::base::secrets::{SecretInputs, mentions_secrets};
 use crate::base::source::FileId;
 use crate::base::source::rendering::Rendering;
+use crate::base::yaml::has_sops_metadata;
 use crate::host::cutoff::is_cut_off;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
@@ -167,7 +168,13 @@ impl ManifestLoader<'_> {
         output: &str,
     ) -> Vec<InputFile> {
         let files = self.read_origins(revision, job);
-        let secrets = job.list_secret_inputs(revision.tree);
+        let mut secrets = job.list_secret_inputs(revision.tree);
+        for value in &self.cache.deployer_secrets {
+            if job.generated.values().any(|text| text.contains(value)) {
+                secrets.add_data(value);
+            }
+        }
+        let is_confidential = job.reads_secret_files(revision.tree);
         let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
         let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
         let is_helm = job.renderer == Renderer::Helm;
@@ -187,12 +194,12 @@ impl ManifestLoader<'_> {
                 .empty_source(format!("{target}{name_suffix}#{object}"), &path)
                 .in_revision(revision.label())
                 .with_text(text);
-            source.is_confidential = !job.secret_files.is_empty();
+            source.is_confidential = is_confidential;
             // Several units can substitute their own variables into one build.
             let has_variables = !is_helm && source.text().contains("${");
             let definition = if has_variables { job.definitions.first() } else { None };
             let manifest = self.add_generated_from(source.rendered(Arc::clone(&files)), definition);
-            self.record_secrets(manifest.file, &secrets, &object);
+            self.record_secrets(manifest.file, &secrets);
             manifests.push(manifest);
         }
         self.mark_helm_features(revision, job, output, &manifests);
@@ -206,10 +213,17 @@ impl ManifestLoader<'_> {
         manifests
     }
 
-    /// Records which secrets have arrived in an object. A report cannot do without its `label`.
-    fn record_secrets(&mut self, file: FileId, secrets: &SecretInputs, label: &str) {
-        let mut arrived = secrets.find_in(self.sources.get(file).text());
-        arrived.retain(|value| !label.contains(value));
+    /// Records which secrets have arrived in an object. A report cannot do without its name.
+    pub(crate) fn record_secrets(&mut self, file: FileId, secrets: &SecretInputs) {
+        let text = self.sources.get(file).text();
+        let mut arrived = secrets.find_in(text);
+        if !arrived.is_empty() {
+            let label = object_label(text);
+            arrived.retain(|value| !label.contains(value));
+            if Mentions::read_groups(text).has_deployer_group {
+                self.cache.deployer_secrets.extend(arrived.iter().cloned());
+            }
+        }
         self.sources.add_known_secrets(file, arrived);
     }
 
@@ -267,12 +281,14 @@ impl ManifestLoader<'_> {
                 continue;
             };
             let text = self.sources.get(file).text();
+            // What SOPS has left in clear text is public.
+            let is_secret = job.secret_files.contains(path) && !has_sops_metadata(text);
             if (has_secrets || job.definitions.contains(path) && mentions_secrets(text))
                 && (job.renderer == Renderer::Helm || !contains_gardener_objects(text))
             {
                 self.sources.mark_as_feeding_secrets(file);
             }
-            if job.secret_files.contains(path) {
+            if is_secret {
                 self.sources.mark_confidential(file);
                 self.sources.add_known_secrets(file, job.secret_values.to_vec());
             }

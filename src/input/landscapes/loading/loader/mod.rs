@@ -207,10 +207,9 @@ impl<'a> ManifestLoader<'a> {
             .empty_source(self.display_name_in(revision.tree, path), path)
             .in_revision(revision.label())
             .found(!is_named);
-        let input = revision
-            .tree
-            .read(path)
-            .map(|bytes| inputs::add_source(bytes, |text| source.with_text(text), self.sources));
+        let fill = |text| source.with_text(text).secret(revision.tree.is_secret(path));
+        let input =
+            revision.tree.read(path).map(|bytes| inputs::add_source(bytes, fill, self.sources));
         if let Ok(InputFile { file, .. }) = input
             && self.base.is_some()
             && self.is_changed(path)
@@ -236,7 +235,8 @@ impl<'a> ManifestLoader<'a> {
         let source = self
             .empty_source(self.display_name_in(tree, path), path)
             .in_revision(tree.label.as_deref())
-            .with_text(tree.read_lossy(path));
+            .with_text(tree.read_lossy(path))
+            .secret(tree.is_secret(path));
         Ok(self.add_generated(source.rendered(Arc::new([]))))
     }
 

@@ -55,6 +55,8 @@ pub(crate) struct LoaderCache {
     pub object_inputs: HashMap<String, bool>,
     /// The plain manifests in which variables were substituted.
     pub substituted_paths: HashSet<String>,
+    /// The secrets that a patch or a variable has put into the objects of deployers.
+    pub deployer_secrets: BTreeSet<String>,
     /// The files with inline objects, once the repository has been searched for them.
     pub inline_files: Option<InlineFiles>,
     /// The paths that Helm read as values, or a generator as parameters.
