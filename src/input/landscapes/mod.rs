@@ -23,7 +23,7 @@ pub(crate) use error::SourceError;
 pub(crate) use files::content::contains_gardener_objects;
 pub(crate) use files::content::{
     find_syntax_error, has_nested_object, has_object_document, has_only_objects, is_partial_object,
-    object_identities, parse_documents,
+    kinds_in, object_identities, parse_documents,
 };
 pub(crate) use init::proposal::{Proposal, propose_landscapes};
 pub(crate) use loading::globs::SourcePattern;

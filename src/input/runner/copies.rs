@@ -42,7 +42,10 @@ impl Loader<'_> {
         trees[side].set_contents(&path, copy.encoding().encode(copy.text()).to_vec());
         trees.old.label = Some(files.old.name().to_owned());
         let mut sources = written.sources.clone();
-        sources.reuse(inputs[side].file, copy.clone().at(original.path()));
+        sources.reuse(
+            inputs[side].file,
+            copy.clone().at(original.path()).secret(trees.new.is_secret(&path)),
+        );
 
         let is_configured = !self.reader.landscapes().is_empty();
         let reader = if is_configured { self.reader.clone() } else { self.reader.discovering() };

@@ -376,6 +376,7 @@ impl<'a> Loader<'a> {
             catalog_audit: None,
             unlisted: None,
             is_partial: false,
+            names_one_profile: false,
             other_landscapes: Arc::default(),
             is_from_named_files: false,
             has_render_messages: false,

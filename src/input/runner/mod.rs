@@ -26,12 +26,13 @@ use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::analysis::probes::list_renderer_inputs;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
+use crate::base::model::object::ObjectKind;
 use crate::base::progress::Step;
 use crate::base::source::{FileId, GapEffect, Sources};
 use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
 use crate::input::inputs::{UnreadablePath, filter_stored};
-use crate::input::landscapes::LandscapeManifests;
+use crate::input::landscapes::{LandscapeManifests, object_identities};
 use crate::input::profile_selection::ProfileSelection;
 use crate::input::reader::InputReader;
 use crate::input::settings::args::{GateArgs, SettingsArgs};
@@ -173,6 +174,8 @@ pub(crate) struct LoadedInputs<'a> {
     coverage: Option<ShootCounts>,
     /// Whether the arguments name only some of the manifests in the working directory.
     pub is_partial: bool,
+    /// Whether the arguments name a file with one profile, which several overlays may build.
+    names_one_profile: bool,
     /// For each manifest of the landscapes that are not selected, the name of one of them.
     pub other_landscapes: Arc<HashMap<FileId, String>>,
     /// Whether the landscape was loaded because it uses a file argument.
@@ -192,6 +195,17 @@ impl LoadedInputs<'_> {
     /// The name of the landscape that the files belong to, if one is configured.
     pub(crate) fn landscape(&self) -> Option<&str> {
         self.landscape.as_deref()
+    }
+
+    /// Whether the primary profiles are what several builds make of the one that the user has named.
+    pub(crate) fn has_variants_of_one_profile(&self) -> bool {
+        let is_profile = |input: &&InputFile| {
+            let objects = object_identities(self.sources.get(input.file).text());
+            objects.iter().any(|(kind, ..)| *kind == ObjectKind::CloudProfile)
+        };
+        self.names_one_profile
+            && self.primary.len() > 1
+            && self.primary.iter().filter(is_profile).count() > 1
     }
 
     fn select_landscape(&mut self, name: Option<&str>) {

@@ -19,8 +19,8 @@ use crate::host::paths::{find_checkout_root, identify_path};
 use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::{
     LandscapeManifests, LandscapeQuery, LandscapeSelection, RenderOptions, SourceError,
-    describe_compared_base, has_hidden_input, is_below, list_missing_profiles, object_identities,
-    parse_documents, select_landscapes,
+    describe_compared_base, has_hidden_input, is_below, kinds_in, list_missing_profiles,
+    object_identities, parse_documents, select_landscapes,
 };
 use crate::input::repository::FileTree;
 
@@ -126,6 +126,9 @@ impl<'a> Loader<'a> {
             Err(error) if !is_explicit && !is_configured => {
                 if self.lacks_renderer(&error, io) {
                     reader.report_missing_renderer(&error.to_string(), io);
+                    if reader.options().skip_unrelated {
+                        skip_bases(plain, io);
+                    }
                 } else {
                     reader.report_unrendered(&error.to_string());
                 }
@@ -161,6 +164,7 @@ impl<'a> Loader<'a> {
         }
         let mut shared = plain.clone();
         shared.is_partial &= !needs_users;
+        shared.names_one_profile = names_one_profile(&selected, &plain.sources);
         if is_explicit || has_rendered_manifests(&selection) {
             shared.reader = rendering;
         }
@@ -244,11 +248,13 @@ impl<'a> Loader<'a> {
 
     /// Whether a selected object refers to a profile that the answer needs, and that was not read.
     fn lacks_profile(&self, plain: &LoadedInputs<'_>) -> bool {
-        // The search in the text only saves parsing a CloudProfile.
+        let mut kinds = vec![ObjectKind::NamespacedCloudProfile.as_str()];
+        kinds.extend(self.request.needs_shoots.then(|| ObjectKind::Shoot.as_str()));
+        // The searches in the text only save parsing a CloudProfile.
         let has_reference = |input: &InputFile| {
             let text = plain.sources.get(input.file).text();
-            text.contains(ObjectKind::NamespacedCloudProfile.as_str())
-                || self.request.needs_shoots && text.contains(ObjectKind::Shoot.as_str())
+            kinds.iter().any(|kind| text.contains(kind))
+                && kinds_in(text).any(|kind| kinds.contains(&kind))
         };
         plain.primary.iter().any(has_reference)
             && !list_missing_profiles(&plain.primary, &plain.context, &plain.sources).is_empty()
@@ -278,6 +284,26 @@ fn list_supplied_gaps(
         }
     }
     supplied
+}
+
+/// Removes the manifests that an overlay may complete from the files of a git hook.
+fn skip_bases(plain: &mut LoadedInputs<'_>, io: &mut Io<'_>) {
+    let sources = &plain.sources;
+    let is_base = |input: &mut InputFile| {
+        let source = sources.get(input.file);
+        is_below(source.path(), &KUSTOMIZATION_FILE_NAMES)
+            && source.search_root().is_none()
+            && has_whole_objects(source)
+    };
+    for input in plain.primary.extract_if(.., is_base) {
+        io.complain(&format!("skipped {}, which was not built", sources.get(input.file).name()));
+    }
+}
+
+fn names_one_profile(selected: &ExpandedPaths, sources: &Sources) -> bool {
+    let ([], [file]) = (&selected.directories[..], &selected.files[..]) else { return false };
+    let objects = object_identities(sources.get(file.file).text());
+    objects.iter().filter(|(kind, ..)| *kind != ObjectKind::Shoot).count() == 1
 }
 
 fn has_whole_objects(source: &Source) -> bool {

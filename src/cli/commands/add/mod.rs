@@ -114,7 +114,8 @@ fn add_to_landscape(
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
     let targets = select_targets(args, entry, options, loaded)?;
-    let families = if targets.len() > 1 {
+    let has_several = targets.len() > 1;
+    let families = if has_several {
         ProfileFamilies::new(&loaded.sources, &loaded.all(), &loaded.settings.provider_rules)
     } else {
         ProfileFamilies::default()
@@ -191,7 +192,7 @@ fn add_to_landscape(
         }
     }
     refusals.finish()?;
-    if args.all_profiles && args.format == AddFormat::Json {
+    if (args.all_profiles || has_several) && args.format == AddFormat::Json {
         edits.combine_json_reports();
     }
     Ok(shoots::exit_code(!is_incomplete, false))
@@ -250,7 +251,7 @@ fn select_targets(
     options: AddOptions<'_>,
     loaded: &LoadedInputs<'_>,
 ) -> CliResult<Vec<Option<EditTarget>>> {
-    if !args.all_profiles {
+    if !args.all_profiles && !loaded.has_variants_of_one_profile() {
         return Ok(vec![None]);
     }
     let files = parse_files(&loaded.sources, &loaded.primary);

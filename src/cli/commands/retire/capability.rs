@@ -38,7 +38,7 @@ pub(super) fn retire_in_landscape(
     let profiles = ProfileChoice {
         name: args.profile_name.as_deref().or(loaded.selection.single_name()),
         is_selected: &|item| loaded.selection.includes(item),
-        edits_all: args.all_profiles,
+        edits_all: args.all_profiles || loaded.has_variants_of_one_profile(),
     };
     let inputs =
         EditInputs { sources: &loaded.sources, inputs: &loaded.all(), asked: loaded.primary.len() };

@@ -284,18 +284,19 @@ fn select_targets(
     mut targets: Vec<EditTarget>,
     loaded: &LoadedInputs<'_>,
 ) -> CliResult<Vec<Option<EditTarget>>> {
+    let edits_all = args.all_profiles || loaded.has_variants_of_one_profile();
     targets.retain(|target| {
-        (args.all_profiles && target.is_incomplete) || !target.matching_entries(entry).is_empty()
+        (edits_all && target.is_incomplete) || !target.matching_entries(entry).is_empty()
     });
     // The plan for a CloudProfile covers its children.
     if targets.iter().any(|target| !target.is_namespaced) {
         targets.retain(|target| !target.is_namespaced);
     }
     let is_exact = targets.iter().any(|target| target.matching_entries(entry) == [entry.name]);
-    if targets.is_empty() || (is_exact && !args.all_profiles) {
+    if targets.is_empty() || (is_exact && !edits_all) {
         return Ok(vec![None]);
     }
-    if targets.len() > 1 && !args.all_profiles {
+    if targets.len() > 1 && !edits_all {
         let format_flags = |target: &EditTarget| {
             let file = quote_path_argument(loaded.sources.get(target.file).name());
             format!("--profile {file} --profile-name {}", target.name)
