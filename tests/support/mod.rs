@@ -9,6 +9,21 @@ use std::process::Command;
 use snapbox::assert::Action;
 use snapbox::data::DataFormat;
 
+/// A directory outside any repository in which `testdata` leads to the samples. In the checkout, a
+/// command would take all of them for parts of one repository.
+#[cfg(unix)]
+pub fn samples() -> PathBuf {
+    static DIRECTORY: std::sync::LazyLock<Dir> = std::sync::LazyLock::new(|| {
+        let dir = Dir::new();
+        std::os::unix::fs::symlink(root().join("testdata"), dir.path().join("testdata")).unwrap();
+        dir
+    });
+    DIRECTORY.path().to_owned()
+}
+
+#[cfg(not(unix))]
+pub use root as samples;
+
 /// The root of the checkout.
 pub fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))

@@ -238,6 +238,8 @@ pub(super) struct EditCommand {
     pub may_need_server_side: bool,
     /// Whether the edit may make a version supported, which the promotion order restricts.
     pub may_promote: bool,
+    /// Whether the edit relies on knowing every user of an entry, even if it removes none.
+    pub needs_all_users: bool,
     /// What the edit does, as the reason for accepting its risks.
     pub purpose: String,
 }
@@ -278,7 +280,8 @@ impl EditCommand {
             if self.is_preview() {
                 edits.warnings.clear();
             }
-            self.block_unseen_effects(loaded, edits);
+            let blocked = self.block_unseen_effects(loaded, edits);
+            let planned = std::cmp::max_by_key(planned, blocked, |exit| exit.code());
             let reviewed = self.review(loaded, edits, io);
             CliResult::Ok(std::cmp::max_by_key(planned, reviewed, |exit| exit.code()))
         };

@@ -3,6 +3,7 @@
 use super::{EditCommand, PendingEdits, ReportFormat, WarningLine, landscape_policy};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
+use crate::compare::impact::ImpactKind;
 use crate::gardener::flavor_map::comparison::EditTrust;
 use crate::host::{Exit, Io};
 use crate::input::runner::LoadedInputs;
@@ -178,7 +179,13 @@ impl EditCommand {
             },
         };
         let mut storage = ReviewStorage::default();
-        let (assessment, obstacle) = edited.review(request, &mut storage);
+        let (assessment, mut obstacle) = edited.review(request, &mut storage);
+        let mut impacts = assessment.comparison.objects.iter().flat_map(|object| &object.impacts);
+        let removes_entry = impacts
+            .any(|impact| matches!(impact.kind(), ImpactKind::Removed | ImpactKind::Impossible));
+        if !self.needs_all_users && !removes_entry {
+            obstacle.take_if(|obstacle| *obstacle == EditObstacle::UnreadInput);
+        }
         let review = EditReview::new(
             &assessment,
             ChangeReport::from_assessment(&assessment, &edited.sources, self.expand),

@@ -3,13 +3,18 @@
 use super::resolution::LandscapeEdits;
 use super::{EditCommand, PendingEdits};
 use crate::analysis::messages;
+use crate::host::Exit;
 use crate::input::runner::LoadedInputs;
 
 impl EditCommand {
     /// Blocks an edit if a path could not be read, or if a landscape that is not selected has the file.
-    pub(super) fn block_unseen_effects(&self, loaded: &LoadedInputs<'_>, edits: &mut PendingEdits) {
+    pub(super) fn block_unseen_effects(
+        &self,
+        loaded: &LoadedInputs<'_>,
+        edits: &mut PendingEdits,
+    ) -> Exit {
         if edits.descriptions.is_empty() || self.force {
-            return;
+            return Exit::Success;
         }
         if !loaded.failures.is_empty() && !edits.is_blocked {
             edits.is_blocked = true;
@@ -24,8 +29,13 @@ impl EditCommand {
             let name = loaded.sources.get(*file).name();
             edits.is_blocked = true;
             edits.warn(format!("editing {name} would also change landscape `{landscape}`"));
-            edits.add_detail("help: to change all that share the file, omit --landscape, and pass their directories or no path");
+            edits.add_detail(
+                "help: to change all that share the file, omit --landscape, and pass their \
+                 directories or no path",
+            );
+            return Exit::Failure;
         }
+        Exit::Success
     }
 }
 
@@ -36,11 +46,8 @@ pub(super) fn name_landscapes(description: &str, plans: &[LandscapeEdits<'_>]) -
     };
     let names: Vec<&str> =
         plans.iter().filter(has_edit).filter_map(|(loaded, _)| loaded.landscape()).collect();
-    let loaded = plans[0].0;
-    let has_several = plans.len() > 1
-        || loaded.reader.landscapes().len() > 1
-        || !loaded.other_landscapes.is_empty();
-    if names.is_empty() || !has_several {
+    // Discovery names a landscape only if it finds several.
+    if names.is_empty() || plans[0].0.reader.landscapes().len() == 1 {
         return description.to_owned();
     }
     let plural = if names.len() == 1 { "" } else { "s" };

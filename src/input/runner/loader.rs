@@ -224,7 +224,7 @@ impl<'a> Loader<'a> {
         });
         let mut landscapes = self.complete(landscapes.collect(), io)?;
         if let Some(message) = describe_context_patches(&landscapes, &self.request, io) {
-            self.reader.report_unrendered(&message);
+            self.reader.report_missing_renderer(&message, io);
             self.add_unrendered(&mut landscapes);
         }
         Ok(landscapes)

@@ -176,7 +176,7 @@ pub(crate) struct LoadedInputs<'a> {
     pub is_partial: bool,
     /// Whether the arguments name a file with one profile, which several overlays may build.
     names_one_profile: bool,
-    /// For each manifest of the landscapes that are not selected, the name of one of them.
+    /// The manifests that a landscape which is not selected reads too, each with the name of one.
     pub other_landscapes: Arc<HashMap<FileId, String>>,
     /// Whether the landscape was loaded because it uses a file argument.
     is_from_named_files: bool,

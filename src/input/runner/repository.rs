@@ -17,6 +17,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Source, Sources};
 use crate::host::paths::{find_checkout_root, identify_path};
 use crate::host::{CliError, CliResult, Io};
+use crate::input::inputs::has_manifest_extension;
 use crate::input::landscapes::{
     LandscapeManifests, LandscapeQuery, LandscapeSelection, RenderOptions, SourceError,
     describe_compared_base, has_hidden_input, is_below, kinds_in, list_missing_profiles,
@@ -119,12 +120,14 @@ impl<'a> Loader<'a> {
             needs_profiles: root.is_some(),
             needs_users,
         };
+        let are_manifests =
+            selected.files.iter().all(|input| has_whole_objects(plain.sources.get(input.file)));
         let rendering = if is_configured { reader.clone() } else { reader.discovering() };
         let selection = match select_landscapes(&rendering, query, plain.sources.clone(), io) {
             Ok(selection) => selection,
             // The files still have their own findings.
             Err(error) if !is_explicit && !is_configured => {
-                if self.lacks_renderer(&error, io) {
+                if !self.request.needs_users && self.lacks_renderer(&error, io) {
                     reader.report_missing_renderer(&error.to_string(), io);
                     if reader.options().skip_unrelated {
                         skip_bases(plain, io);
@@ -135,6 +138,8 @@ impl<'a> Loader<'a> {
                 plain.has_render_messages = true;
                 None
             }
+            // The partial load names the values file or template that was not rendered.
+            Err(_) if is_configured && !are_manifests => None,
             Err(error) => return Err(error),
         };
         let Some(selection) = selection else { return Ok(None) };
@@ -151,9 +156,7 @@ impl<'a> Loader<'a> {
             reader.report_unrendered(&describe_compared_base(file));
             return Ok(None);
         }
-        let is_as_written = selected.directories.is_empty()
-            && selected.files.iter().all(|input| has_whole_objects(plain.sources.get(input.file)))
-            && changed.is_none();
+        let is_as_written = selected.directories.is_empty() && are_manifests && changed.is_none();
         if is_as_written
             && !is_explicit
             && !needs_users
@@ -230,9 +233,12 @@ impl<'a> Loader<'a> {
                 || is_kustomization(source.path())
                 || !options.file.no_config && is_below(source.path(), &KUSTOMIZATION_FILE_NAMES)
         };
+        let is_no_manifest = |source: &Source| {
+            !has_manifest_extension(Path::new(source.path())) || !may_have_objects(source.text())
+        };
         let mut selected_files = selected.files.iter().map(get);
         if selected.files.iter().chain(&context.files).map(get).any(is_input)
-            || has_repository && selected_files.any(|source| !may_have_objects(source.text()))
+            || has_repository && selected_files.any(is_no_manifest)
         {
             return true;
         }

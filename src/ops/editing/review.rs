@@ -106,10 +106,10 @@ impl EditedFiles {
             Some(EditObstacle::Rejected)
         } else if causes_errors {
             Some(EditObstacle::NewError)
-        } else if depends_on_unread_input(&assessment, sources) {
-            Some(EditObstacle::UnreadInput)
+        } else if find_broken_maintenance(&assessment).is_some() {
+            Some(EditObstacle::BreaksMaintenance)
         } else {
-            find_broken_maintenance(&assessment).map(|_| EditObstacle::BreaksMaintenance)
+            depends_on_unread_input(&assessment, sources).then_some(EditObstacle::UnreadInput)
         };
         (assessment, obstacle)
     }
@@ -118,7 +118,9 @@ impl EditedFiles {
 fn depends_on_unread_input(assessment: &Assessment<'_>, sources: &Sources) -> bool {
     assessment.items.iter().any(|item| match &item.content {
         ItemContent::Finding(finding) if item.category == Category::Unknown && item.fails => {
-            sources.gaps.iter().any(|gap| gap.file == finding.place.file)
+            let file = finding.place.file;
+            sources.gaps.iter().any(|gap| gap.file == file)
+                || assessment.comparison.unreadable.iter().any(|other| other.place.file == file)
         }
         _ => false,
     })

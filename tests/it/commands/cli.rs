@@ -60,8 +60,8 @@ fn searches_directories_and_globs_and_honours_gitignore() {
         (".git/config", ""),
     ]);
     let files = |args: &[&str]| json(&dir.run(args).stdout)["summary"]["files"].as_u64().unwrap();
-    assert_eq!(files(&["lint", "--level=note", "-f", "json"]), 3);
-    assert_eq!(files(&["lint", "--level=note", "-f", "json", "."]), 3);
+    assert_eq!(files(&["lint", "--level=note", "-f", "json"]), 4);
+    assert_eq!(files(&["lint", "--level=note", "-f", "json", "."]), 4);
     assert_eq!(files(&["lint", "--level=note", "-f", "json", "--no-ignore", "."]), 5);
     assert_eq!(
         files(&["lint", "--level=note", "-f", "json", "sub/*.y*ml", "a.yaml", "./a.yaml"]),

@@ -1,14 +1,14 @@
 //! `cpcap maintain`: golden files, JSON schema, exit codes and commonly misunderstood maintenance
 //! rules.
 
-use crate::common::{Dir, Ran, formats_but, golden, root, run_at, run_in};
+use crate::common::{Dir, Ran, formats_but, golden, run_at, run_in, samples};
 use serde_json::Value;
 
 const NOW: &str = "2026-11-27T00:00:00Z";
 const LATER: &str = "2028-01-01T00:00:00Z";
 
 fn maintain(args: &[&str]) -> Ran {
-    run_in(&root(), &[&["maintain"], args].concat(), "", &[])
+    run_in(&samples(), &[&["maintain"], args].concat(), "", &[])
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn golden_files() {
         assert!(["", coverage].contains(&ran.stderr.as_str()), "{name}: {}", ran.stderr);
         golden(format!("testdata/golden/maintain/{name}"), &ran.stdout);
     }
-    let narrow = run_at(&root(), &["maintain", "testdata/fixtures/maintain"], "", &[], Some(72));
+    let narrow = run_at(&samples(), &["maintain", "testdata/fixtures/maintain"], "", &[], Some(72));
     assert!(narrow.stdout.lines().all(|line| line.chars().count() <= 72), "{}", narrow.stdout);
     golden("testdata/golden/maintain/narrow.txt", &narrow.stdout);
 }
@@ -48,7 +48,7 @@ fn golden_files() {
 #[test]
 fn json_keeps_its_contract() {
     let json = |args: &[&str]| {
-        serde_json::from_str::<Value>(&run_in(&root(), args, "", &[]).stdout).unwrap()
+        serde_json::from_str::<Value>(&run_in(&samples(), args, "", &[]).stdout).unwrap()
     };
     let validator = jsonschema::validator_for(&json(&["schema", "maintain"])).unwrap();
     for args in [

@@ -1,6 +1,6 @@
 //! End-to-end tests of the output and exit codes of `cpcap match`.
 
-use crate::common::{Dir, Ran, golden, root, run_at, run_in};
+use crate::common::{Dir, Ran, golden, root, run_at, run_in, samples};
 use serde_json::Value;
 
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
@@ -8,7 +8,7 @@ const TIE_BREAK: &str = include_str!("../../../testdata/fixtures/match/tie-break
 const LIFECYCLE: &str = include_str!("../../../testdata/fixtures/match/lifecycle.yaml");
 
 fn matched(args: &[&str], width: Option<usize>) -> Ran {
-    run_at(&root(), &[&["match"], args].concat(), "", &[], width)
+    run_at(&samples(), &[&["match"], args].concat(), "", &[], width)
 }
 
 /// Compares the output at 80 columns with a file.
@@ -161,7 +161,7 @@ fn quiet_output_for_scripts() {
     assert_eq!(quiet(&[&retired[..], &["-i", "breadth"]].concat()), (1, String::new()));
     assert_eq!(quiet(&retired), (2, String::new()), "one of the images is invalid");
     let ran = run_in(
-        &root(),
+        &samples(),
         &[
             "match",
             "-q",
@@ -324,9 +324,9 @@ fn json_keeps_its_contract() {
 #[test]
 fn colour_follows_flags_and_environment() {
     let args = ["match", "-m", "metal-medium", "-i", "local", "-p", "testdata/examples/valid.yaml"];
-    let plain = run_in(&root(), &args, "", &[]).stdout;
+    let plain = run_in(&samples(), &args, "", &[]).stdout;
     let escapes = |more: &[&str], env: &[(&str, &str)]| {
-        run_in(&root(), &[&args[..], more].concat(), "", env).stdout.contains('\u{1b}')
+        run_in(&samples(), &[&args[..], more].concat(), "", env).stdout.contains('\u{1b}')
     };
     assert!(!plain.contains('\u{1b}'));
     assert!(escapes(&["--color", "always"], &[("NO_COLOR", "1")]));
@@ -337,7 +337,8 @@ fn colour_follows_flags_and_environment() {
             && !escapes(&["-f", "json"], &[("CLICOLOR_FORCE", "1")])
     );
     // Colours change nothing else.
-    let coloured = run_in(&root(), &[&args[..], &["--color", "always"]].concat(), "", &[]).stdout;
+    let coloured =
+        run_in(&samples(), &[&args[..], &["--color", "always"]].concat(), "", &[]).stdout;
     let mut stripped = String::new();
     let mut rest = coloured.as_str();
     while let Some((before, after)) = rest.split_once('\u{1b}') {
@@ -374,7 +375,7 @@ fn a_child_is_merged_with_its_parent() {
     let parent = "testdata/fixtures/uses/profile.yaml";
     let query = |args: &[&str]| {
         run_in(
-            &root(),
+            &samples(),
             &[&["match", "-m", "x1.large", "-i", "gardenlinux"], args].concat(),
             "",
             &[],
@@ -406,7 +407,7 @@ fn a_child_is_merged_with_its_parent() {
     assert_eq!(profile["answers"][0]["flavors"][0]["capabilities"][0]["origin"], "written");
     // Names that both files have are looked up in both.
     let both = run_in(
-        &root(),
+        &samples(),
         &["match", "-q", "-m", "m5.large", "-i", "ubuntu", "-p", child, "-p", parent],
         "",
         &[],
@@ -563,7 +564,7 @@ fn provider_images_in_json() {
         json(&ran.stdout)
     };
     let validator =
-        jsonschema::validator_for(&json(&run_in(&root(), &["schema", "match"], "", &[]).stdout))
+        jsonschema::validator_for(&json(&run_in(&samples(), &["schema", "match"], "", &[]).stdout))
             .unwrap();
     let all = query(&["--version", "2.1.0"]);
     assert!(validator.is_valid(&all));

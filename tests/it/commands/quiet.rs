@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::{Dir, root, run_in};
+use crate::common::{Dir, root, run_in, samples};
 use crate::output::widths::COMMANDS;
 use clap::CommandFactory as _;
 
@@ -58,9 +58,9 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
     let mut shorter = BTreeSet::new();
     for line in commands.iter().chain(MORE) {
         let args: Vec<&str> = line.split_whitespace().collect();
-        let usual = run_in(&root(), &args, "", &[]);
+        let usual = run_in(&samples(), &args, "", &[]);
         for flag in ["-q", "--quiet"] {
-            let quiet = run_in(&root(), &[&args[..], &[flag]].concat(), "", &[]);
+            let quiet = run_in(&samples(), &[&args[..], &[flag]].concat(), "", &[]);
             assert_eq!(quiet.exit, usual.exit, "{line} {flag}: {}", quiet.stderr);
             assert!(
                 quiet.stdout.len() <= usual.stdout.len()
@@ -75,7 +75,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
         }
         // `-q` does not affect JSON output.
         if line.contains(" json") {
-            let quiet = run_in(&root(), &[&args[..], &["-q"]].concat(), "", &[]);
+            let quiet = run_in(&samples(), &[&args[..], &["-q"]].concat(), "", &[]);
             assert_eq!(quiet.stdout, usual.stdout, "{line}");
         }
     }
@@ -121,7 +121,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
 fn the_last_of_quiet_and_verbose_wins() {
     let run = |flags: &[&str]| {
         let args = [&["lint", "testdata/fixtures/small"], flags].concat();
-        run_in(&root(), &args, "", &[]).stderr
+        run_in(&samples(), &args, "", &[]).stderr
     };
     assert_eq!(run(&["-v", "-q"]), run(&["-q"]));
     assert_eq!(run(&["-q", "-v"]), run(&["-v"]));
@@ -136,8 +136,8 @@ fn quiet_output_is_a_subset_of_normal_output() {
             continue;
         }
         let args: Vec<&str> = line.split_whitespace().collect();
-        let usual = run_in(&root(), &args, "", &[]).stdout;
-        let quiet = run_in(&root(), &[&args[..], &["-q"]].concat(), "", &[]).stdout;
+        let usual = run_in(&samples(), &args, "", &[]).stdout;
+        let quiet = run_in(&samples(), &[&args[..], &["-q"]].concat(), "", &[]).stdout;
         let mut rest = usual.lines();
         for line in quiet.lines() {
             assert!(rest.any(|other| other == line), "{name}: {line}");

@@ -1,6 +1,6 @@
 //! `cpcap render` and `cpcap verbs`: golden files and invariants.
 
-use crate::common::{Dir, Ran, golden, root, run_in};
+use crate::common::{Dir, Ran, golden, run_in, samples};
 use cpcap::internal::base::yaml;
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const MINE: &str = include_str!("../../../testdata/examples/namespaced.yaml");
 
 fn here(args: &[&str]) -> Ran {
-    run_in(&root().join("testdata/fixtures/render"), args, "", &[])
+    run_in(&samples().join("testdata/fixtures/render"), args, "", &[])
 }
 
 /// Runs in `testdata/fixtures/render` and compares the output with the named golden file.

@@ -1,12 +1,12 @@
 //! `cpcap resolve`: golden files, JSON schema, exit codes and writing defaulted Shoots.
 
-use crate::common::{Dir, Ran, formats_but, golden, root, run_in};
+use crate::common::{Dir, Ran, formats_but, golden, root, run_in, samples};
 use serde_json::Value;
 
 const PROFILE: &str = "testdata/fixtures/maintain/profile.yaml";
 
 fn resolve(args: &[&str]) -> Ran {
-    run_in(&root(), &[&["resolve", "-p", PROFILE], args].concat(), "", &[])
+    run_in(&samples(), &[&["resolve", "-p", PROFILE], args].concat(), "", &[])
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn golden_files() {
 #[test]
 fn json_keeps_its_contract() {
     let json = |args: &[&str]| {
-        serde_json::from_str::<Value>(&run_in(&root(), args, "", &[]).stdout).unwrap()
+        serde_json::from_str::<Value>(&run_in(&samples(), args, "", &[]).stdout).unwrap()
     };
     let validator = jsonschema::validator_for(&json(&["schema", "resolve"])).unwrap();
     for args in [
@@ -123,7 +123,7 @@ fn write_reports_values_that_it_cannot_edit() {
 #[test]
 fn pools_get_the_artifact_of_their_region() {
     let resolve = |args: &[&str]| {
-        run_in(&root(), &[&["resolve", "testdata/fixtures/artifacts"], args].concat(), "", &[])
+        run_in(&samples(), &[&["resolve", "testdata/fixtures/artifacts"], args].concat(), "", &[])
     };
     assert!(resolve(&[]).stdout.contains("  1592.1.0  ami-1     yes\n"), "{}", resolve(&[]).stdout);
     let json: Value = serde_json::from_str(&resolve(&["-f", "json"]).stdout).unwrap();

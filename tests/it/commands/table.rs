@@ -1,6 +1,6 @@
 //! `cpcap table`: output formats, filters and error messages.
 
-use crate::common::{Dir, Ran, golden, root, run_at};
+use crate::common::{Dir, Ran, golden, root, run_at, samples};
 use serde_json::Value;
 
 const VALID: &str = "testdata/examples/valid.yaml";
@@ -54,7 +54,7 @@ fn table(width: Option<usize>, path: &str, args: &[&str]) -> Ran {
         let dir = Dir::with(&[(NAMES, &std::fs::read_to_string(root().join(NAMES)).unwrap())]);
         return run_at(dir.path(), &[&["table", "--stored", path], args].concat(), "", &[], width);
     }
-    run_at(&root(), &[&["table", path], args].concat(), "", &[], width)
+    run_at(&samples(), &[&["table", path], args].concat(), "", &[], width)
 }
 
 fn json(text: &str) -> Value {
@@ -127,7 +127,7 @@ fn document_and_machine_readable_formats() {
 
 #[test]
 fn json_keeps_its_contract() {
-    let schema = json(&run_at(&root(), &["schema", "table"], "", &[], None).stdout);
+    let schema = json(&run_at(&samples(), &["schema", "table"], "", &[], None).stdout);
     let validator = jsonschema::validator_for(&schema).unwrap();
     for path in
         [VALID, FLAVORS, LEGACY, MANY, NAMES, AWS, OPENSTACK, GCP, "testdata/fixtures/small"]
@@ -269,16 +269,16 @@ fn filters_agree_with_match() {
 
 #[test]
 fn several_profiles_have_a_table_each() {
-    let ran = run_at(&root(), &["table", LEGACY, VALID], "", &[], Some(80));
+    let ran = run_at(&samples(), &["table", LEGACY, VALID], "", &[], Some(80));
     let titles: Vec<&str> =
         ran.stdout.lines().filter(|line| line.starts_with("CloudProfile")).collect();
     assert_eq!(
         titles,
         [format!("CloudProfile example ({VALID})"), format!("CloudProfile legacy ({LEGACY})")]
     );
-    let other = run_at(&root(), &["table", VALID, LEGACY], "", &[], Some(80));
+    let other = run_at(&samples(), &["table", VALID, LEGACY], "", &[], Some(80));
     assert_eq!(ran.stdout, other.stdout);
-    let csv = run_at(&root(), &["table", LEGACY, VALID, "--format", "csv"], "", &[], None);
+    let csv = run_at(&samples(), &["table", LEGACY, VALID, "--format", "csv"], "", &[], None);
     assert_eq!(
         csv.stdout.lines().filter(|line| line.starts_with("file,")).count(),
         1,
@@ -342,7 +342,7 @@ fn narrow_terminals() {
 fn a_child_is_shown_merged() {
     let child = "testdata/fixtures/uses/projects/child.yaml";
     let parent = "testdata/fixtures/uses/profile.yaml";
-    let ran = run_at(&root(), &["table", child, "--with", parent], "", &[], None);
+    let ran = run_at(&samples(), &["table", child, "--with", parent], "", &[], None);
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
     assert!(
         ran.stdout.starts_with(
@@ -353,14 +353,14 @@ fn a_child_is_shown_merged() {
         ran.stdout
     );
     let printed = json(
-        &run_at(&root(), &["table", child, "--with", parent, "--format", "json"], "", &[], None)
+        &run_at(&samples(), &["table", child, "--with", parent, "--format", "json"], "", &[], None)
             .stdout,
     );
     assert_eq!(
         (&printed["tables"][0]["namespace"], &printed["tables"][0]["parent"]),
         (&"garden-x".into(), &"example".into())
     );
-    let alone = run_at(&root(), &["table", child], "", &[], None);
+    let alone = run_at(&samples(), &["table", child], "", &[], None);
     assert_eq!((alone.exit.code(), alone.stdout.as_str()), (2, ""));
     assert!(
         alone.stderr.contains(
@@ -369,7 +369,7 @@ fn a_child_is_shown_merged() {
         "{}",
         alone.stderr
     );
-    let both = run_at(&root(), &["table", child, parent], "", &[], None);
+    let both = run_at(&samples(), &["table", child, parent], "", &[], None);
     assert!(
         both.stdout.contains("\nCloudProfile example (")
             || both.stdout.starts_with("CloudProfile example ("),
@@ -448,7 +448,7 @@ fn the_table_by_regions_agrees_with_match() {
             let there =
                 with.iter().any(|cell| cell.contains(architecture) && cell.contains(region));
             let ran = run_at(
-                &root(),
+                &samples(),
                 &[
                     "match",
                     "-q",

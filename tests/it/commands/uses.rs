@@ -1,9 +1,9 @@
 //! `cpcap uses`: golden files, the schema of its JSON, exit codes.
 
-use crate::common::{Dir, Ran, formats, golden, root, run_at, run_in, run_to};
+use crate::common::{Dir, Ran, formats, golden, root, run_at, run_in, run_to, samples};
 
 fn uses(args: &[&str]) -> Ran {
-    run_in(&root(), &[&["uses"], args].concat(), "", &[])
+    run_in(&samples(), &[&["uses"], args].concat(), "", &[])
 }
 
 #[test]
@@ -24,14 +24,15 @@ fn golden_files() {
         assert!(["", coverage].contains(&ran.stderr.as_str()), "{name}: {}", ran.stderr);
         golden(format!("testdata/golden/uses/{name}"), &ran.stdout);
     }
-    let narrow = run_at(&root(), &["uses", "testdata/fixtures/uses"], "", &[], Some(60));
+    let narrow = run_at(&samples(), &["uses", "testdata/fixtures/uses"], "", &[], Some(60));
     golden("testdata/golden/uses/narrow.txt", &narrow.stdout);
 }
 
 #[test]
 fn json_keeps_its_contract() {
     let json = |args: &[&str]| {
-        serde_json::from_str::<serde_json::Value>(&run_in(&root(), args, "", &[]).stdout).unwrap()
+        serde_json::from_str::<serde_json::Value>(&run_in(&samples(), args, "", &[]).stdout)
+            .unwrap()
     };
     let validator = jsonschema::validator_for(&json(&["schema", "uses"])).unwrap();
     for args in [&[][..], &["--used"], &["--unused"]] {
@@ -176,8 +177,8 @@ fn a_closed_pipe_is_success() {
     for format in formats("uses") {
         let args = ["uses", "testdata/fixtures/uses", "--format", &format];
         let now = cpcap::internal::base::model::time::Time::from_unix(0);
-        let (exit, stderr) = run_to(&root(), &args, &mut Closed, now);
-        let (_, usual_stderr) = run_to(&root(), &args, &mut Vec::new(), now);
+        let (exit, stderr) = run_to(&samples(), &args, &mut Closed, now);
+        let (_, usual_stderr) = run_to(&samples(), &args, &mut Vec::new(), now);
         assert_eq!((exit.code(), stderr), (0, usual_stderr), "{format}");
     }
 }

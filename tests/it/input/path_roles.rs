@@ -144,6 +144,13 @@ fn a_path_that_several_landscapes_use_asks_for_one_of_them() {
 }
 
 #[test]
+fn a_hook_selects_no_landscape_for_an_unlisted_shoot() {
+    let dir = copy_stages("overlays");
+    let (code, output, messages) = run(&dir, "lint --skip-unrelated --with . drafts/api.yaml");
+    assert!(code == 0 && output.contains("shoot/unknown-profile"), "{output}{messages}");
+}
+
+#[test]
 #[ignore = "needs kustomize"]
 fn a_named_base_is_built_with_each_of_its_overlays() {
     let dir = copy_stages("overlays");

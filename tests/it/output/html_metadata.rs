@@ -1,6 +1,6 @@
 //! Page titles, subtitles, reference times and totals.
 
-use crate::common::{Dir, root, run_in};
+use crate::common::{Dir, root, run_in, samples};
 
 /// The text of a page, without its elements, style and script.
 fn text(page: &str) -> String {
@@ -11,7 +11,7 @@ fn text(page: &str) -> String {
 
 fn run(line: &str) -> String {
     let args: Vec<&str> = line.split_whitespace().collect();
-    run_in(&root(), &args, "", &[]).stdout
+    run_in(&samples(), &args, "", &[]).stdout
 }
 
 #[test]

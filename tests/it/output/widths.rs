@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use crate::common::{Dir, files_below, golden, recorded, root, run_at};
+use crate::common::{Dir, files_below, golden, recorded, run_at, samples};
 use clap::CommandFactory as _;
 use unicode_width::UnicodeWidthStr;
 
@@ -60,7 +60,7 @@ pub const COMMANDS: &[(&str, &str)] = &[
 
 fn run(args: &str, width: usize) -> String {
     let args: Vec<&str> = args.split_whitespace().collect();
-    run_at(&root(), &args, "", &[], Some(width)).stdout
+    run_at(&samples(), &args, "", &[], Some(width)).stdout
 }
 
 /// Returns the overlong lines that could have been wrapped. Source excerpts and code blocks are

@@ -61,6 +61,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         expand: args.expand,
         may_need_server_side: false,
         may_promote: !is_machine_type && args.classification != Some(NewClassification::Preview),
+        needs_all_users: false,
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {

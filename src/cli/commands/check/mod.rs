@@ -116,8 +116,8 @@ fn require_objects(result: &CheckResult, args: &CheckArgs) -> CliResult<()> {
         None => String::new(),
     };
     Err(CliError::input(format!(
-        "nothing was checked, because neither revision has a CloudProfile, NamespacedCloudProfile \
-         or Shoot{scope}; list their sources under `landscapes` in {NAME}, or render them and use \
-         `cpcap check --rendered`"
+        "nothing was checked, because neither revision yields a CloudProfile, \
+         NamespacedCloudProfile or Shoot{scope}; list sources that render under `landscapes` in \
+         {NAME}, or render them yourself and use `cpcap check --rendered`"
     )))
 }

@@ -37,6 +37,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         expand: args.expand,
         may_need_server_side: true,
         may_promote: false,
+        needs_all_users: false,
         purpose: "Migrate to machine capabilities".to_owned(),
     };
     let mut shown = view::ShownSections::default();

@@ -77,6 +77,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         expand: args.expand,
         may_need_server_side: false,
         may_promote: false,
+        needs_all_users: true,
         purpose: format!("Retire {}", title.replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| match retired {

@@ -124,7 +124,11 @@ fn show_uses(
             "the input has no CloudProfile or NamespacedCloudProfile"
         });
     }
-    Ok(if has_results && is_unambiguous { Exit::Success } else { Exit::Failure })
+    let may_miss_users = args.unused && !sources.gaps.is_empty();
+    if may_miss_users {
+        io.complain("these entries may be in use, because an input was not read");
+    }
+    Ok(if has_results && is_unambiguous && !may_miss_users { Exit::Success } else { Exit::Failure })
 }
 
 /// Lists the Shoots whose pools use an entry of a selected profile.

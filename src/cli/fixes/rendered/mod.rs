@@ -183,7 +183,10 @@ impl SourceEditor<'_> {
             let field =
                 first_difference(self.users.sources.get(target.file).text(), target.intended);
             let failure = self.describe_failure(target, field.unwrap_or_default(), None);
-            return Err(Box::new(UnfixedField { side_effect: Some(SideEffect::Base), ..failure }));
+            // A here-document has no job that another could include.
+            let origins = self.users.sources.get(target.file).rendered_from().unwrap_or_default();
+            let side_effect = (!origins.is_empty()).then_some(SideEffect::Base);
+            return Err(Box::new(UnfixedField { side_effect, ..failure }));
         }
         match self.transfer(target).run(&mut texts, rendered, &mut render) {
             Ok(()) => Ok((texts, last)),

@@ -14,6 +14,8 @@ pub(crate) struct PathSelection {
     pub scope: Option<Vec<String>>,
     /// Whether the answer depends on every Shoot and project, as that of a comparison does.
     pub needs_users: bool,
+    /// If set, only the sources in these directories, and those of `paths`, have to render.
+    pub required: Option<Vec<String>>,
 }
 
 impl PathSelection {
@@ -33,11 +35,11 @@ impl PathSelection {
         self.needs_users || self.contains(input)
     }
 
-    /// Whether a source is loaded only because it may use a profile in the named files.
+    /// Whether a source is loaded only because it may use a selected profile.
     pub(crate) fn is_only_user(&self, failure: &SourceFailure) -> bool {
-        self.needs_users
-            && self.paths.as_ref().is_some_and(|paths| !paths.is_empty())
-            && failure.changed_inputs.is_empty()
+        let Some(required) = &self.required else { return false };
+        failure.changed_inputs.is_empty()
             && !self.contains(&failure.file)
+            && !required.iter().any(|directory| is_within(&failure.file, directory))
     }
 }

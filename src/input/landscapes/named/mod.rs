@@ -165,8 +165,8 @@ pub(crate) fn load_named_files(
     }
     let mut unselected = needs.possible_bases.clone();
     unselected.retain(|file| !files.is_primary(*file) && loader.selects_no_landscape(*file));
-    for outline in outlines() {
-        selection.replaced.extend(loader.list_changed_bases(&unselected, outline));
+    if outlines().any(|outline| !loader.list_changed_bases(&unselected, outline).is_empty()) {
+        selection.replaced.extend(&loader.listed_context);
     }
     needs.possible_bases.retain(|file| !selection.replaced.contains(file));
     loader.report_written_bases(&needs.possible_bases, &landscapes);

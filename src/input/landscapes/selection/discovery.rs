@@ -50,7 +50,7 @@ pub(super) fn load_for_paths(
     workspace.loader.cache.selection = PathSelection {
         paths: (!filter.admits_all).then_some(named),
         scope: find_scope(&directories, tree),
-        needs_users: false,
+        ..PathSelection::default()
     };
     loop {
         let loader = &mut workspace.loader;

@@ -26,8 +26,8 @@ use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
 
 pub(crate) use hidden_input::has_hidden_input;
-use selected::SelectedPaths;
 pub(super) use selected::renders_nothing;
+use selected::{SelectedPaths, find_real_path};
 
 /// What a command asks of the repository. All paths are absolute.
 #[derive(Clone, Copy, Default)]
@@ -56,7 +56,7 @@ pub(crate) struct LandscapeSelection {
     /// The paths that are not part of a landscape.
     pub other_paths: Vec<PathBuf>,
     pub unlisted: Vec<UnlistedFile>,
-    /// For each manifest of the landscapes that are not selected, the name of one of them.
+    /// The manifests that a landscape which is not selected reads too, each with the name of one.
     pub other_landscapes: HashMap<FileId, String>,
 }
 
@@ -96,6 +96,9 @@ pub(crate) fn select_landscapes(
             paths: Some(BTreeSet::from_iter(paths.files.iter().cloned())),
             scope: None,
             needs_users: true,
+            // A listed source need not be in the directory that has its values.
+            required: (!is_configured || paths.directories.is_empty())
+                .then(|| paths.directories.clone()),
         };
     }
     let mut landscapes = if is_configured || query.needs_users {
@@ -110,6 +113,9 @@ pub(crate) fn select_landscapes(
     };
     let mut others = std::mem::take(&mut workspace.unselected_manifests);
     let loader = &workspace.loader;
+    for landscape in &mut landscapes {
+        paths.drop_links(landscape, &tree, loader.sources);
+    }
     let found = paths.find_manifests(&landscapes, loader.sources);
     // What discovery finds is context even for a file that it has not loaded.
     if found.is_empty() && !is_explicit && (is_configured || landscapes.len() > 1) {
@@ -138,11 +144,7 @@ pub(crate) fn select_landscapes(
             !landscape.new.iter().any(|input| selected.contains(&input.file))
         }));
     }
-    let mut other_landscapes = HashMap::new();
-    for landscape in others {
-        let name = landscape.name.unwrap_or_default();
-        other_landscapes.extend(landscape.new.iter().map(|input| (input.file, name.clone())));
-    }
+    let other_landscapes = find_shared_files(&landscapes, &others, &tree, &sources);
     Ok(Some(LandscapeSelection {
         sources,
         landscapes,
@@ -152,6 +154,29 @@ pub(crate) fn select_landscapes(
         unlisted,
         other_landscapes,
     }))
+}
+
+/// Returns the plain manifests that one of the `others` reads too, also through a link, with its name.
+fn find_shared_files(
+    landscapes: &[LandscapeManifests],
+    others: &[LandscapeManifests],
+    tree: &FileTree,
+    sources: &Sources,
+) -> HashMap<FileId, String> {
+    let mut readers = HashMap::new();
+    for landscape in others {
+        let paths = landscape.new.iter().filter_map(|input| find_real_path(*input, tree, sources));
+        readers.extend(paths.map(|path| (path, landscape.name().unwrap_or_default())));
+    }
+    let mut shared = HashMap::new();
+    if readers.is_empty() {
+        return shared;
+    }
+    for input in landscapes.iter().flat_map(|landscape| &landscape.new) {
+        let reader = find_real_path(*input, tree, sources).and_then(|path| readers.get(&path));
+        shared.extend(reader.map(|name| (input.file, (*name).to_owned())));
+    }
+    shared
 }
 
 fn open_tree(reader: &InputReader<'_>, paths: &[PathBuf], cwd: &Path) -> CliResult<FileTree> {

@@ -101,6 +101,29 @@ impl<'a> SelectedPaths<'a> {
         is_deployed
     }
 
+    /// Keeps one manifest for a selected file and the links to it, as a search for plain files does.
+    pub(super) fn drop_links(
+        &self,
+        landscape: &mut LandscapeManifests,
+        tree: &FileTree,
+        sources: &Sources,
+    ) {
+        if self.files.is_empty() {
+            return;
+        }
+        let list_path =
+            |input: &InputFile| tree.relative_path(Path::new(sources.get(input.file).path()));
+        let selected: HashSet<&String> = self.files.iter().collect();
+        let mut originals: HashSet<String> = landscape.new.iter().filter_map(list_path).collect();
+        originals.retain(|path| selected.contains(path));
+        landscape.new.retain(|input| {
+            list_path(input).is_none_or(|path| {
+                let target = tree.real_path(&path);
+                target == path || !originals.contains(target)
+            })
+        });
+    }
+
     pub(super) fn find_manifests(
         &self,
         landscapes: &[LandscapeManifests],
@@ -176,6 +199,16 @@ impl FoundManifests {
         narrow_to_fed(&mut fed, &inputs, sources);
         self.in_directories.iter().copied().chain(fed).collect()
     }
+}
+
+/// Returns the path of a manifest from the root, or that of its target if it is a link.
+pub(super) fn find_real_path(
+    input: InputFile,
+    tree: &FileTree,
+    sources: &Sources,
+) -> Option<String> {
+    let path = tree.relative_path(Path::new(sources.get(input.file).path()))?;
+    Some(tree.real_path(&path).to_owned())
 }
 
 fn find_in_directory(

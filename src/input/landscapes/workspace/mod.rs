@@ -31,9 +31,7 @@ use crate::input::landscapes::coverage::reach::{CheckScope, trace_changed_paths}
 use crate::input::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
 use crate::input::landscapes::coverage::unrendered_edits::note_unrendered_edits;
 use crate::input::landscapes::deployers::{self, Deployer};
-use crate::input::landscapes::files::content::{
-    contains_gardener_objects, names_gardener_kind, object_identities,
-};
+use crate::input::landscapes::files::content::{contains_gardener_objects, names_gardener_kind};
 use crate::input::landscapes::files::data_tree::list_types;
 use crate::input::landscapes::loading::destinations::find_unselected_destinations;
 use crate::input::landscapes::loading::failures::resolve_failures;
@@ -340,16 +338,16 @@ impl<'a> Workspace<'a> {
         load_removed(&mut self.loader, &directory, landscape, &remaining)
     }
 
-    /// A repository in which nothing is visible passes, but with a gap.
+    /// Records a gap for a repository in which nothing is visible. A template counts as visible.
     fn note_missing_objects(&mut self, landscapes: &mut [LandscapeManifests]) {
         let has_objects = |landscape: &LandscapeManifests| {
             let mut manifests = landscape.new.iter().chain(&landscape.old);
-            manifests.any(|input| {
-                !object_identities(self.loader.sources.get(input.file).text()).is_empty()
-            }) || landscape
-                .gaps
-                .iter()
-                .any(|gap| gap.effect == GapEffect::Blocking || gap.is_template)
+            manifests
+                .any(|input| contains_gardener_objects(self.loader.sources.get(input.file).text()))
+                || landscape
+                    .gaps
+                    .iter()
+                    .any(|gap| gap.effect == GapEffect::Blocking || gap.is_template)
         };
         if !landscapes.iter().any(has_objects) {
             for landscape in landscapes {

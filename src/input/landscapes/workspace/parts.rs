@@ -175,7 +175,9 @@ impl Workspace<'_> {
         let inventory = self.loader.inventory(head, "");
         let mut builds =
             inventory.kustomizations.iter().filter(|(directory, _)| inventory.is_needed(directory));
+        let mut damaged = inventory.damaged_deployers.iter();
         inventory.is_needed(path)
+            || damaged.any(|(file, target)| file == path && inventory.is_needed(target))
             || inventory
                 .charts
                 .iter()

@@ -229,6 +229,36 @@ fn assert_commands_agree(layouts: &[Layout]) {
     }
 }
 
+#[cfg(unix)]
+#[test]
+fn a_link_to_the_profile_is_the_same_file() {
+    let dir = Layout::new("linked", "live/web.yaml", shoot("m5.large")).commit();
+    std::os::unix::fs::symlink("../garden/profile.yaml", dir.path().join("live/profile.yaml"))
+        .unwrap();
+    commit(&dir);
+    for path in [PROFILE, "live/profile.yaml"] {
+        let written = edit(&dir, "", &["retire", "machine-type", "m5.large", path], path);
+        assert!(written.is_some_and(|text| text.contains("m5.large")), "{path}");
+    }
+    let landscapes = "landscapes:\n- {name: dev, sources: [{path: garden}]}\n\
+                      - {name: live, sources: [{path: live}]}\n";
+    dir.write(".cpcap.yaml", landscapes);
+    let ran = dir.run(&["retire", "machine-type", "m5.large", PROFILE, "--write"]);
+    assert!(ran.stderr.contains("would also change landscape `live`"), "{}", ran.stderr);
+    assert_eq!(ran.exit.code(), 2);
+    assert!(read_profile(&dir).contains("m5.large"));
+}
+
+#[test]
+fn lint_and_a_hook_fail_for_an_application_that_does_not_parse() {
+    let text = application("garden", "path: garden", PRUNE);
+    let dir = Layout::new("Argo CD", "apps/garden.yaml", text).commit();
+    let calls = [&["lint"][..], &["lint", "--skip-unrelated", "apps/garden.yaml"]];
+    assert_eq!(calls.map(|args| dir.run(args).exit.code()), [0, 0]);
+    replace_in(&dir, "apps/garden.yaml", "  project:", "   project:");
+    assert_eq!(calls.map(|args| dir.run(args).exit.code()), [2, 2]);
+}
+
 #[test]
 fn edits_and_hooks_agree_with_check_and_lint_in_plain_layouts() {
     assert_commands_agree(&plain_layouts());

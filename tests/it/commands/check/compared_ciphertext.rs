@@ -16,12 +16,13 @@ const SECRET: &str = "apiVersion: v1\nkind: Secret\nmetadata: {name: web}\n\
 
 /// Returns a repository whose work tree removes a machine type that `template` may select.
 fn remove_machine_type(template: &str) -> Dir {
-    let settings = "landscapes: [{name: live, sources: [path: p.yaml, helm: {chart: chart}]}]";
+    let settings = "landscapes: [{name: live, sources: [path: p.yaml, path: batch.yaml, helm: {chart: chart}]}]";
     let helper = r#"{{ define "channel" }}{{ .Values.channel }}{{ end }}"#;
     let login = format!(r#"{{{{ if eq .Values.channel "a" }}}}{SECRET}{{{{ end }}}}"#);
     let dir = Dir::with(&[
         (".cpcap.yaml", settings),
         ("p.yaml", &fixture("profile.yaml")),
+        ("batch.yaml", &fixture("shoot.yaml").replace("name: web", "name: batch")),
         ("chart/Chart.yaml", CHART),
         ("chart/values.yaml", VALUES),
         ("chart/templates/_helpers.tpl", helper),

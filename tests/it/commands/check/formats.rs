@@ -191,13 +191,13 @@ fn the_page_shows_a_diff_as_text() {
     let shoot = fixture("shoot.yaml");
     let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml")), ("web.yaml", &shoot)]);
     commit(&dir);
-    let extension = "  extensions: [{type: own, providerConfig: {note: a<b>, apiKey: hunter2}}]\n";
+    let extension = "  extensions: [{type: a<b>, providerConfig: {note: own, apiKey: hunter2}}]\n";
     dir.write("web.yaml", shoot.replacen("  region:", &format!("{extension}  region:"), 1));
     let page = dir.run(&["check", "--base", "main", "--format", "html"]).stdout;
     let diff = "<pre class=\"value-diff\"><ins>+ providerConfig:</ins>\n\
                 <ins>+   apiKey: (hidden)</ins>\n\
-                <ins>+   note: a&lt;b&gt;</ins>\n\
-                <ins>+ type: own</ins>\n</pre>";
+                <ins>+   note: (hidden)</ins>\n\
+                <ins>+ type: a&lt;b&gt;</ins>\n</pre>";
     assert!(page.contains(diff), "{page}");
     assert!(page.contains("1 changed since main"), "{page}");
     assert!(!page.contains("hunter2"), "{page}");

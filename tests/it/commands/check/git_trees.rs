@@ -224,12 +224,12 @@ fn filtered_files_are_decoded_or_reported() {
 }
 
 #[test]
-fn hidden_directories_are_read_or_reported() {
+fn hidden_directories_are_read() {
     let dir = landscape();
     dir.write(".gardener/shoot.yaml", fixture("shoot.yaml"));
     assert_removal_is_rejected(&dir, &["--no-ignore"]);
     assert_eq!(diff_last_commit(&dir, &[".gardener", "profile.yaml"])["verdict"], "refused");
-    assert_unknown(&dir, &[], ".gardener/shoot.yaml was skipped: it is hidden");
+    assert_eq!(diff_last_commit(&dir, &[])["verdict"], "refused");
 }
 
 #[test]

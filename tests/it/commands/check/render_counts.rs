@@ -136,10 +136,11 @@ fn a_chart_is_not_rendered_with_the_values_of_others() {
 fn a_chart_that_timed_out_is_not_rendered_again() {
     let dir = Dir::new();
     write_chart(&dir, "chart", &fixture("shoot.yaml"));
+    dir.write("profile.yaml", fixture("profile.yaml"));
     let mut config = "landscapes:\n".to_owned();
     for stage in STAGES {
         config += &format!(
-            "- {{name: {stage}, sources: [{{helm: {{chart: chart, release: {stage}}}}}]}}\n"
+            "- {{name: {stage}, sources: [{{path: profile.yaml}}, {{helm: {{chart: chart, release: {stage}}}}}]}}\n"
         );
     }
     dir.write(".cpcap.yaml", config);

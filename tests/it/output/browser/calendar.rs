@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::common::{Dir, root, run_in};
+use crate::common::{Dir, run_in, samples};
 use crate::output::browser::page::page;
 use crate::output::browser::{Tab, in_tab};
 
@@ -26,7 +26,7 @@ fn dates_and_bars_match_the_json() {
     let dir = Dir::new();
     let json = LINE.replace("html", "json");
     let json: Vec<&str> = json.split_whitespace().collect();
-    let ran = run_in(&root(), &json, "", &[]);
+    let ran = run_in(&samples(), &json, "", &[]);
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     let answer = &json["profiles"][0];
     let transitions = answer["transitions"].as_array().unwrap();
@@ -172,7 +172,7 @@ fn the_url_stores_zoom_and_upgrade_paths() {
     let out = Dir::new();
     let site = out.path().join("site");
     let args = ["report", "-o", site.to_str().unwrap(), "testdata/fixtures/maintain/profile.yaml"];
-    run_in(&root(), &args, "", &[]);
+    run_in(&samples(), &args, "", &[]);
     let pages = [page(&dir, LINE), site.join("example.html")];
     let state = "[document.querySelector('.cal-moves').checked, \
                  document.querySelector('.cal-zoom [aria-pressed=true]').textContent]";

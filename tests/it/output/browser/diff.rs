@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::{Dir, root, run_in};
+use crate::common::{Dir, root, run_in, samples};
 use crate::output::browser::in_tab;
 use crate::output::browser::page::{page, page_of};
 
@@ -15,7 +15,7 @@ const CHANGES: &[&str] = &[
 fn answer(change: &str, format: &str) -> String {
     let line = format!("diff {change} --expand --format {format}");
     let args: Vec<&str> = line.split_whitespace().collect();
-    run_in(&root(), &args, "", &[]).stdout
+    run_in(&samples(), &args, "", &[]).stdout
 }
 
 /// Strips line breaks, backticks and list markers.

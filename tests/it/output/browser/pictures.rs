@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use sha2::{Digest, Sha256};
 
-use crate::common::{Dir, golden, root, run_in};
+use crate::common::{Dir, golden, root, run_in, samples};
 use crate::output::browser::{Tab, in_tab};
 
 /// A screenshot's name, command line, height and setup step.
@@ -46,7 +46,7 @@ fn screenshots_are_up_to_date() {
     let update = std::env::var_os("CPCAP_UPDATE").is_some();
     for (name, line, height, before) in PICTURES {
         let args: Vec<&str> = line.split_whitespace().collect();
-        let page = run_in(&root(), &args, "", &[]).stdout;
+        let page = run_in(&samples(), &args, "", &[]).stdout;
         let hash: String = Sha256::digest(&page).iter().fold(String::new(), |mut text, byte| {
             let _ = write!(text, "{byte:02x}");
             text

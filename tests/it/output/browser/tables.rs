@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::common::{Dir, recorded, root, run_in};
+use crate::common::{Dir, recorded, root, run_in, samples};
 use crate::output::browser::page::{page, page_of};
 use crate::output::browser::{Tab, in_tab};
 use crate::output::matrix::{ShownRow, assert_cells_match};
@@ -241,7 +241,7 @@ fn the_keyboard_opens_cell_explanations() {
             assert!(text.contains("m6g.large × suse-chost"), "{text}");
             assert!(text.contains("architecture"), "{text}");
             let same = run_in(
-                &root(),
+                &samples(),
                 &[
                     "match",
                     "-p",
@@ -326,7 +326,7 @@ fn each_region_has_the_cells_of_the_command_line() {
         assert!(regions.len() > 3, "{regions:?}");
         for region in &regions[1..] {
             let args = ["table", "--format", "csv", "--expand", "--region", region, file];
-            let table = run_in(&root(), &args, "", &[]).stdout;
+            let table = run_in(&samples(), &args, "", &[]).stdout;
             let select = |line: &str| {
                 let fields: Vec<&str> = line.split(',').collect();
                 [2, 5, 6, 8].map(|index| fields[index]).join(",")

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use super::{readers, reads_well, shell};
 use crate::common::sweep::Sample;
-use crate::common::{Dir, recorded, root, run_to};
+use crate::common::{Dir, recorded, run_to, samples};
 
 /// A writer that fails after a given number of bytes.
 struct Limited {
@@ -38,7 +38,7 @@ const NO_SPACE: i32 = 28;
 fn run(args: &[&str], left: usize, error: i32) -> (u8, usize, String) {
     let mut stdout = Limited { left, taken: 0, error };
     let now = cpcap::internal::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap();
-    let (exit, stderr) = run_to(&root(), args, &mut stdout, now);
+    let (exit, stderr) = run_to(&samples(), args, &mut stdout, now);
     (exit.code(), stdout.taken, stderr)
 }
 

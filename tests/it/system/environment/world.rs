@@ -7,7 +7,7 @@ use cpcap::internal::base::model::time::Time;
 
 use super::{FAULTY, capture_output, cpcap, quiet_world, reads_well, reads_well_all};
 use crate::commands::quiet::MORE;
-use crate::common::{Dir, root, run_in, run_to};
+use crate::common::{Dir, run_in, run_to, samples};
 use crate::output::widths::COMMANDS;
 
 fn lines() -> impl Iterator<Item = &'static str> {
@@ -29,14 +29,14 @@ fn extreme_times() {
         }
         if command.get_arguments().any(|arg| arg.get_id() == "now") {
             for now in ["0001-01-01T00:00:00Z", "9999-12-31T23:59:59Z"] {
-                let ran = run_in(&root(), &[&args[..], &["--now", now]].concat(), "", &[]);
+                let ran = run_in(&samples(), &[&args[..], &["--now", now]].concat(), "", &[]);
                 assert!(!ran.stderr.contains("Usage"), "{line} --now {now}: {}", ran.stderr);
                 reads_well_all(&ran);
             }
             requested += 1;
         }
         for now in [Time::MIN, Time::from_unix(i64::MIN), Time::MAX, Time::from_unix(i64::MAX)] {
-            let (_, stderr) = run_to(&root(), &args, &mut Vec::new(), now);
+            let (_, stderr) = run_to(&samples(), &args, &mut Vec::new(), now);
             reads_well(&stderr);
         }
     }
@@ -83,7 +83,7 @@ fn the_verdict_of_a_migration_is_on_the_last_screen() {
     let fixtures = crate::common::root().join("testdata/fixtures/publishing");
     // The report on one profile fits the screen, and that on five does not.
     for (arguments, verdicts) in [("profiles/aws.yaml", 1), ("profiles --diff", 2)] {
-        let script = format!("\"$CPCAP\" migrate {arguments}");
+        let script = format!("\"$CPCAP\" migrate {arguments} --no-config");
         let mut command = Command::new("script");
         command.current_dir(&fixtures).args(["-qec", &script, "/dev/null"]);
         quiet_world(&mut command);
