@@ -93,6 +93,19 @@ impl<'a> Loader<'a> {
             self.build_context(&distant, &mut plain.context, &mut plain.sources, io);
             context.retain(&plain.sources, &is_near);
         }
+        // Input that does not fit in memory is one failure for all its files, and must stay unread.
+        let is_refused = |directory: &PathBuf| {
+            let mut failed = plain.failures.iter().map(|failure| io.cwd.join(&failure.path));
+            let mut read = plain.primary.iter().chain(&plain.context);
+            !plain.failures.is_empty()
+                && !failed.any(|path| identify_path(&io.cwd, path).starts_with(directory))
+                && !read.any(|input| {
+                    Path::new(plain.sources.get(input.file).path()).starts_with(directory)
+                })
+        };
+        if selected.directories.iter().chain(&context.directories).any(is_refused) {
+            return Ok(None);
+        }
         let root = root.filter(|_| is_at_home);
         let needs_users = self.request.needs_users && root.is_some();
         let is_needed = if is_configured {

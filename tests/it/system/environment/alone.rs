@@ -61,7 +61,8 @@ fn watched(dir: &Path, args: &str, library: &Path) -> (Option<i32>, bool) {
 fn read_only_commands_have_no_side_effects() {
     let here = Dir::new();
     let library = watch(&here);
-    let mut lines: Vec<_> = readers().into_iter().map(|line| (root(), line)).collect();
+    let mut lines: Vec<_> =
+        readers().into_iter().map(|line| (crate::common::samples(), line)).collect();
     // Not at the root: a search that skips ignored paths asks git whether they are tracked.
     lines.push((root().join("testdata/examples"), "lsp --check".to_owned()));
     for (dir, line) in &lines {

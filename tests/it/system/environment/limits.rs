@@ -4,7 +4,7 @@ use clap::CommandFactory as _;
 
 use super::{FAULTY, WRITERS, capture_output, faulty, healthy, shell, user};
 use crate::commands::quiet::MORE;
-use crate::common::{Dir, recorded, root};
+use crate::common::{Dir, recorded, samples};
 use crate::output::widths::COMMANDS;
 
 /// The memory limit for small inputs, in KiB. A debug binary alone uses much of it.
@@ -25,9 +25,10 @@ fn every_command_stays_within_its_memory_limit() {
         if !line.contains("--now") && command.unwrap().get_arguments().any(takes_now) {
             line += " --now 2026-11-27T00:00:00Z";
         }
-        let usual = shell(&root(), &format!("exec \"$CPCAP\" {line}")).output().unwrap();
-        let bound =
-            shell(&root(), &format!("ulimit -v {SMALL}; exec \"$CPCAP\" {line}")).output().unwrap();
+        let usual = shell(&samples(), &format!("exec \"$CPCAP\" {line}")).output().unwrap();
+        let bound = shell(&samples(), &format!("ulimit -v {SMALL}; exec \"$CPCAP\" {line}"))
+            .output()
+            .unwrap();
         assert!(usual == bound, "{line}: {}", String::from_utf8_lossy(&bound.stderr));
     }
     for writer in WRITERS {
