@@ -6,14 +6,21 @@
 /// The stand-in to find. It is a number, so that it survives conversions.
 pub(super) const MARKER: u32 = 7351;
 
-/// Fails for a list of arguments with the marker. It passes a test for an empty value, which the
-/// other stand-ins answer, and a map that only contains the marker.
-pub(super) const GUARD: &str = r#"
+/// Defines a template that fails for a list of arguments with the marker. It passes a test for an
+/// empty value, which the other stand-ins answer, and a map that only contains the marker. It also
+/// fails for a template in the values that has a comparison, because `tpl` runs that unguarded.
+pub(super) fn define_guard() -> String {
+    let comparisons = COMPARISONS.join("|");
+    let pattern = format!(r"^[^:]*\b{MARKER}\b|\{{\{{(?:[^}}]*[\s(|])?(?:{comparisons})\s");
+    GUARD.replace("PATTERN", &pattern)
+}
+
+const GUARD: &str = r#"
 {{ define "cpcap.compare" }}{{ if gt (len (compact .)) 1 }}{{ range . }}
-{{- if not (kindIs "map" .) }}{{ if regexMatch "^[^:]*\\b7351\\b" (toString .) }}{{ fail "" }}
+{{- if not (kindIs "map" .) }}{{ if regexMatch `PATTERN` (toString .) }}{{ fail "" }}
 {{- end }}{{ end }}{{ end }}{{ end }}{{ end }}"#;
 
-const COMPARISONS: [&str; 20] = [
+const COMPARISONS: [&str; 21] = [
     "contains",
     "deepEqual",
     "dig",
@@ -34,13 +41,14 @@ const COMPARISONS: [&str; 20] = [
     "pluck",
     "regexMatch",
     "semverCompare",
+    "tpl",
 ];
 /// A pipeline follows the last of these words, or an assignment.
 const KEYWORDS: [&str; 3] = ["if", "range", "with"];
 /// Limits the nesting of an action, and so the size of the result.
 const MAX_ACTION_LENGTH: usize = 1000;
 
-/// Returns the template with a call of [`GUARD`] before each comparison.
+/// Returns the template with a call of the guard before each comparison.
 pub(super) fn guard_comparisons(template: &str) -> String {
     let mut guarded = String::new();
     let mut rest = template;

@@ -25,7 +25,7 @@ use crate::input::landscapes::rendering::archives::{
     ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
 };
 use crate::input::landscapes::rendering::chart_roles::ChartRole;
-use crate::input::landscapes::rendering::comparisons::{GUARD, guard_comparisons};
+use crate::input::landscapes::rendering::comparisons::{define_guard, guard_comparisons};
 use crate::input::landscapes::rendering::dependency_build::{
     BuildCache, BuiltDependencies, DependencyBuild, Files,
 };
@@ -555,7 +555,7 @@ impl RenderJob {
         if !has_objects {
             return Ok(false);
         }
-        job.generated.insert(resolve_path(&job.target, "templates/_cpcap.tpl")?, GUARD.to_owned());
+        job.generated.insert(resolve_path(&job.target, "templates/_cpcap.tpl")?, define_guard());
         match job.run_renderers(tree, options) {
             Err(RenderError::Renderer(_, ProcessError::Failed(_))) => Ok(true),
             output => output.map(|_| false),

@@ -9,6 +9,8 @@ channel: ENC[AES256_GCM,data:YQ==,type:str]
 stage: ENC[AES256_GCM,data:Yg==,type:int]
 wanted: stable
 channels: {stable: true}
+compared: '{{ if eq .Values.channel \"stable\" }}yes{{ end }}'
+copied: '{{ .Values.wanted }}'
 sops: {mac: 'ENC[AES256_GCM,data:Yw==,type:str]'}
 ";
 const SECRET: &str = "apiVersion: v1\nkind: Secret\nmetadata: {name: web}\n\
@@ -51,6 +53,7 @@ fn a_comparison_makes_the_removal_unknown() {
         r#"$same := eq (include "channel" .) .Values.wanted"#,
         "index .Values.channels .Values.channel",
         "eq (int .Values.stage) 3",
+        "tpl .Values.compared .",
     ] {
         let report = report_with(&remove_machine_type(&select_machine_type(condition)), &[]);
         assert!(report.starts_with("✗ Failed: the result is unknown"), "{condition}: {report}");
@@ -77,6 +80,7 @@ fn other_uses_leave_the_shoot_known() {
         r#"and .Values.missing (eq .Values.missing.name .Values.channel)"#,
         r#"or (hasKey .Values "missing") (index .Values "missing")"#,
         r#"(index .Values "channels").fast"#,
+        "not (tpl .Values.copied .)",
     ] {
         let comment = "{{- /* It's eq .Values.channel }} */ -}}";
         let template = format!("{comment}\n{SECRET}---\n{}", select_machine_type(condition));
