@@ -32,18 +32,26 @@ use crate::input::values;
 pub(crate) struct UnreadablePath {
     pub path: String,
     pub reason: String,
-    /// Whether it was not rendered. Then `reason` is a whole message that names it.
-    is_unrendered: bool,
+    pub kind: UnreadableKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum UnreadableKind {
+    Path,
+    /// The reason is a whole message that names the source.
+    Unrendered,
+    /// The files of a search do not fit in memory together, so none of them was read.
+    OutOfMemory,
 }
 
 impl UnreadablePath {
     fn new(path: impl Into<String>, reason: impl fmt::Display) -> Self {
-        Self { path: path.into(), reason: reason.to_string(), is_unrendered: false }
+        Self { path: path.into(), reason: reason.to_string(), kind: UnreadableKind::Path }
     }
 
     /// Stands for a source that the result depends on, and that was not rendered.
     pub(crate) fn unrendered(message: String) -> Self {
-        Self { path: String::new(), reason: message, is_unrendered: true }
+        Self { path: String::new(), reason: message, kind: UnreadableKind::Unrendered }
     }
 }
 
@@ -54,7 +62,7 @@ pub(crate) fn filter_stored(files: &[InputFile], sources: &Sources) -> Vec<Input
 
 impl fmt::Display for UnreadablePath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.is_unrendered {
+        if self.kind == UnreadableKind::Unrendered {
             return f.write_str(&self.reason);
         }
         write!(f, "cannot read {}: {}", self.path, self.reason)
@@ -245,7 +253,7 @@ fn check_memory(
     } else {
         messages::pluralize(count, "file")
     };
-    Some(UnreadablePath::new(path, error))
+    Some(UnreadablePath { kind: UnreadableKind::OutOfMemory, ..UnreadablePath::new(path, error) })
 }
 
 /// The reason why a file or stdin could not be read.

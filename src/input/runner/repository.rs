@@ -7,6 +7,7 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use super::arguments::may_have_objects;
+use super::named_files::add_own_landscapes;
 use super::unapplied::find_patch;
 use super::{LoadedInputs, Loader};
 use crate::analysis::landscape::InputFile;
@@ -17,12 +18,14 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Source, Sources};
 use crate::host::paths::{find_checkout_root, identify_path};
 use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs::has_manifest_extension;
+use crate::input::flags::InputArgs;
+use crate::input::inputs::{UnreadableKind, has_manifest_extension};
 use crate::input::landscapes::{
-    LandscapeManifests, LandscapeQuery, LandscapeSelection, RenderOptions, SourceError,
+    LandscapeManifests, LandscapeQuery, LandscapeSelection, PathRole, RenderOptions, SourceError,
     describe_compared_base, has_hidden_input, is_below, kinds_in, list_missing_profiles,
     object_identities, parse_documents, select_landscapes,
 };
+use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
 
 /// The absolute paths of the arguments, or of the context, with globs expanded.
@@ -58,9 +61,24 @@ impl ExpandedPaths {
         self.files.retain(|input| is_kept(Path::new(sources.get(input.file).path())));
     }
 
+    /// Whether no file is a patch, a template or a values file.
+    fn has_only_manifests(&self, sources: &Sources) -> bool {
+        self.files.iter().all(|input| has_whole_objects(sources.get(input.file)))
+    }
+
     fn cover(&self, root: &Path) -> bool {
         self.directories.iter().any(|directory| root.starts_with(directory))
     }
+}
+
+/// What the command line names, and the repository around it.
+struct Arguments {
+    selected: ExpandedPaths,
+    context: ExpandedPaths,
+    /// The root of the repository, if a selected path is in it.
+    root: Option<PathBuf>,
+    /// Whether the command needs every user in that repository.
+    needs_users: bool,
 }
 
 impl<'a> Loader<'a> {
@@ -72,19 +90,55 @@ impl<'a> Loader<'a> {
         (paths, with): (&[PathBuf], &[PathBuf]),
         io: &mut Io<'_>,
     ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
+        if plain.failures.iter().any(|failure| failure.kind == UnreadableKind::OutOfMemory) {
+            return Ok(None);
+        }
+        let arguments = self.expand_arguments(plain, (paths, with), io);
+        if !self.needs_repository(plain, &arguments) {
+            return Ok(None);
+        }
+        let is_configured = !self.reader.landscapes().is_empty();
+        let rendering = if is_configured { self.reader.clone() } else { self.reader.discovering() };
+        let selection = match load_selection(&rendering, plain, &arguments, io) {
+            Ok(Some(selection)) => selection,
+            Ok(None) => return Ok(None),
+            Err(error) => {
+                return self.report_load_error(error, plain, &arguments, io).map(|()| None);
+            }
+        };
+        if !self.replaces_files(&selection, plain, &arguments) {
+            return Ok(None);
+        }
+        let mut shared = plain.clone();
+        shared.is_partial &= !arguments.needs_users;
+        shared.names_one_profile = names_one_profile(&arguments.selected, &plain.sources);
+        if self.reader.options().landscapes.is_requested() || has_rendered_manifests(&selection) {
+            shared.reader = rendering;
+        }
+        shared.failures.retain(|failure| {
+            let path = identify_path(&io.cwd, &failure.path);
+            !arguments.selected.directories.contains(&path) || selection.other_paths.contains(&path)
+        });
+        Ok(Some(self.add_landscapes(shared, selection, io)))
+    }
+
+    /// Also builds the overlays among the context that belong to no repository, or to another one.
+    fn expand_arguments(
+        &self,
+        plain: &mut LoadedInputs<'a>,
+        (paths, with): (&[PathBuf], &[PathBuf]),
+        io: &mut Io<'_>,
+    ) -> Arguments {
         let reader = &self.reader;
-        let is_configured = !reader.landscapes().is_empty();
-        let is_explicit = reader.options().landscapes.is_requested();
         let root = reader.find_repository(&io.cwd);
         let home = root.clone().unwrap_or_else(|| reader.find_start(&io.cwd));
         let selected = ExpandedPaths::new(paths, &plain.primary, plain, &io.cwd);
-        let selected_paths = selected.list(&plain.sources);
-        let is_at_home = selected_paths.iter().any(|path| path.starts_with(&home));
+        let is_at_home = selected.list(&plain.sources).iter().any(|path| path.starts_with(&home));
         let with = [&reader.configured_context_paths(&io.cwd)[..], with].concat();
         let mut context = ExpandedPaths::new(&with, &plain.context, plain, &io.cwd);
-        if !is_configured {
+        if reader.landscapes().is_empty() {
             let is_near = |path: &Path| {
-                (is_at_home || is_explicit)
+                (is_at_home || reader.options().landscapes.is_requested())
                     && path.starts_with(&home)
                     && find_checkout_root(path) == find_checkout_root(&home)
             };
@@ -93,102 +147,85 @@ impl<'a> Loader<'a> {
             self.build_context(&distant, &mut plain.context, &mut plain.sources, io);
             context.retain(&plain.sources, &is_near);
         }
-        // Input that does not fit in memory is one failure for all its files, and must stay unread.
-        let is_refused = |directory: &PathBuf| {
-            let mut failed = plain.failures.iter().map(|failure| io.cwd.join(&failure.path));
-            let mut read = plain.primary.iter().chain(&plain.context);
-            !plain.failures.is_empty()
-                && !failed.any(|path| identify_path(&io.cwd, path).starts_with(directory))
-                && !read.any(|input| {
-                    Path::new(plain.sources.get(input.file).path()).starts_with(directory)
-                })
-        };
-        if selected.directories.iter().chain(&context.directories).any(is_refused) {
-            return Ok(None);
-        }
         let root = root.filter(|_| is_at_home);
         let needs_users = self.request.needs_users && root.is_some();
-        let is_needed = if is_configured {
-            needs_users
-        } else {
-            is_explicit
-                || root.as_deref().is_some_and(|root| needs_users && !selected.cover(root))
-                || self.has_sources(plain, [&selected, &context], root.is_some())
-                || root.as_deref().is_some_and(|root| {
-                    !selected.cover(root) && !context.cover(root) && self.lacks_profile(plain)
-                })
-        };
-        if !is_needed {
-            return Ok(None);
+        Arguments { selected, context, root, needs_users }
+    }
+
+    /// Whether the files that were read may not answer the command on their own.
+    fn needs_repository(&self, plain: &LoadedInputs<'_>, arguments: &Arguments) -> bool {
+        let Arguments { selected, context, root, needs_users } = arguments;
+        if !self.reader.landscapes().is_empty() {
+            return *needs_users;
         }
-        let mut read = plain.current_files();
-        read.retain(|input| Some(input.file) != plain.stdin);
-        let failed = plain.failures.iter().map(|failure| identify_path(&io.cwd, &failure.path));
-        let old = plain.old.iter().map(|input| plain.sources.get(input.file).path().into());
-        let query = LandscapeQuery {
-            paths: &selected_paths,
-            context: &context.list(&plain.sources),
-            ignored: &failed.filter(|path| !path.is_dir()).chain(old).collect::<Vec<_>>(),
-            read: &read,
-            needs_profiles: root.is_some(),
-            needs_users,
-        };
-        let are_manifests =
-            selected.files.iter().all(|input| has_whole_objects(plain.sources.get(input.file)));
-        let rendering = if is_configured { reader.clone() } else { reader.discovering() };
-        let selection = match select_landscapes(&rendering, query, plain.sources.clone(), io) {
-            Ok(selection) => selection,
-            // The files still have their own findings.
-            Err(error) if !is_explicit && !is_configured => {
-                if !self.request.needs_users && self.lacks_renderer(&error, io) {
-                    reader.report_missing_renderer(&error.to_string(), io);
-                    if reader.options().skip_unrelated {
-                        skip_bases(plain, io);
-                    }
-                } else {
-                    reader.report_unrendered(&error.to_string());
-                }
-                plain.has_render_messages = true;
-                None
+        let root = root.as_deref();
+        self.reader.options().landscapes.is_requested()
+            || root.is_some_and(|root| *needs_users && !selected.cover(root))
+            || self.has_sources(plain, arguments)
+            || root.is_some_and(|root| {
+                !selected.cover(root) && !context.cover(root) && self.lacks_profile(plain)
+            })
+    }
+
+    /// Returns the error, unless the files that were read can still have their own findings.
+    fn report_load_error(
+        &self,
+        error: CliError,
+        plain: &mut LoadedInputs<'a>,
+        arguments: &Arguments,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let reader = &self.reader;
+        if !reader.landscapes().is_empty() {
+            // An error about a values file or template that the user named is more to the point.
+            if !arguments.selected.has_only_manifests(&plain.sources) {
+                add_own_landscapes(plain, PathRole::Arguments, &self.request, io)?;
             }
-            // The partial load names the values file or template that was not rendered.
-            Err(_) if is_configured && !are_manifests => None,
-            Err(error) => return Err(error),
-        };
-        let Some(selection) = selection else { return Ok(None) };
-        let has_objects = |file: &FileId| may_have_objects(selection.sources.get(*file).text());
-        if is_configured && !selection.selected.iter().any(has_objects) {
-            return Ok(None);
+            return Err(error);
         }
-        let changed = find_changed_manifest(&selected.files, &selection);
+        if reader.options().landscapes.is_requested() {
+            return Err(error);
+        }
+        if !self.request.needs_users && lacks_renderer(&error, reader.options(), io) {
+            reader.report_missing_renderer(&error.to_string(), io);
+            if reader.options().skip_unrelated {
+                skip_bases(plain, io);
+            }
+        } else {
+            reader.report_unrendered(&error.to_string());
+        }
+        plain.has_render_messages = true;
+        Ok(())
+    }
+
+    /// Whether the landscapes say more than the files as they are written, and can stand for them.
+    fn replaces_files(
+        &self,
+        selection: &LandscapeSelection,
+        plain: &LoadedInputs<'_>,
+        Arguments { selected, context, needs_users, .. }: &Arguments,
+    ) -> bool {
+        let has_objects = |file: &FileId| may_have_objects(selection.sources.get(*file).text());
+        if !self.reader.landscapes().is_empty() && !selection.selected.iter().any(has_objects) {
+            return false;
+        }
+        if self.reader.options().landscapes.is_requested() {
+            return true;
+        }
+        let changed = find_changed_manifest(&selected.files, selection);
         if let Some(file) = changed
             && find_patch(&plain.old, &plain.sources, &|_| true).is_none()
             && plain.old.iter().any(|old| plain.sources.get(old.file).search_root().is_none())
-            && !is_explicit
         {
-            reader.report_unrendered(&describe_compared_base(file));
-            return Ok(None);
+            self.reader.report_unrendered(&describe_compared_base(file));
+            return false;
         }
-        let is_as_written = selected.directories.is_empty() && are_manifests && changed.is_none();
-        if is_as_written
-            && !is_explicit
-            && !needs_users
-            && context.list(&plain.sources).is_empty()
-            && !self.lacks_profile(plain)
-        {
-            return Ok(None);
-        }
-        let mut shared = plain.clone();
-        shared.is_partial &= !needs_users;
-        shared.names_one_profile = names_one_profile(&selected, &plain.sources);
-        if is_explicit || has_rendered_manifests(&selection) {
-            shared.reader = rendering;
-        }
-        shared.failures.retain(|failure| {
-            let path = identify_path(&io.cwd, &failure.path);
-            !selected.directories.contains(&path) || selection.other_paths.contains(&path)
-        });
-        Ok(Some(self.add_landscapes(shared, selection, io)))
+        *needs_users
+            || changed.is_some()
+            || !selected.directories.is_empty()
+            || !selected.has_only_manifests(&plain.sources)
+            || !context.list(&plain.sources).is_empty()
+            || self.lacks_profile(plain)
     }
 
     /// Returns an input for each landscape. `shared` has the files that were read as they are.
@@ -221,24 +258,9 @@ impl<'a> Loader<'a> {
             .collect()
     }
 
-    /// Whether loading has failed for something that this machine lacks.
-    fn lacks_renderer(&self, error: &CliError, io: &Io<'_>) -> bool {
-        let CliError::Operation(cause) = error else { return false };
-        let Some(SourceError { error, causes: None, .. }) = cause.downcast_ref() else {
-            return false;
-        };
-        let options = self.reader.options();
-        let timeout = options.landscapes.render_timeout;
-        RenderOptions::new(timeout, options.max_file_size, io).is_unusable(error)
-    }
-
     /// Whether the paths have more than plain manifests, or may be inputs of a source elsewhere.
-    fn has_sources(
-        &self,
-        plain: &LoadedInputs<'_>,
-        [selected, context]: [&ExpandedPaths; 2],
-        has_repository: bool,
-    ) -> bool {
+    fn has_sources(&self, plain: &LoadedInputs<'_>, arguments: &Arguments) -> bool {
+        let Arguments { selected, context, root, needs_users } = arguments;
         let options = self.reader.options();
         let get = |input: &InputFile| plain.sources.get(input.file);
         let is_input = |source: &Source| {
@@ -251,7 +273,7 @@ impl<'a> Loader<'a> {
         };
         let mut selected_files = selected.files.iter().map(get);
         if selected.files.iter().chain(&context.files).map(get).any(is_input)
-            || has_repository && selected_files.any(is_no_manifest)
+            || root.is_some() && selected_files.any(is_no_manifest)
         {
             return true;
         }
@@ -261,7 +283,7 @@ impl<'a> Loader<'a> {
             read.retain(|source| Path::new(source.path()).starts_with(directory));
             // The search has reported a directory that cannot be listed.
             FileTree::from_directory(directory, options.max_file_size)
-                .is_ok_and(|tree| has_hidden_input(&tree, &read, &self.reader))
+                .is_ok_and(|tree| has_hidden_input(&tree, &read, *needs_users, &self.reader))
         })
     }
 
@@ -278,6 +300,34 @@ impl<'a> Loader<'a> {
         plain.primary.iter().any(has_reference)
             && !list_missing_profiles(&plain.primary, &plain.context, &plain.sources).is_empty()
     }
+}
+
+fn load_selection(
+    reader: &InputReader<'_>,
+    plain: &LoadedInputs<'_>,
+    arguments: &Arguments,
+    io: &mut Io<'_>,
+) -> CliResult<Option<LandscapeSelection>> {
+    let mut read = plain.current_files();
+    read.retain(|input| Some(input.file) != plain.stdin);
+    let failed = plain.failures.iter().map(|failure| identify_path(&io.cwd, &failure.path));
+    let old = plain.old.iter().map(|input| plain.sources.get(input.file).path().into());
+    let query = LandscapeQuery {
+        paths: &arguments.selected.list(&plain.sources),
+        context: &arguments.context.list(&plain.sources),
+        ignored: &failed.filter(|path| !path.is_dir()).chain(old).collect::<Vec<_>>(),
+        read: &read,
+        needs_profiles: arguments.root.is_some(),
+        needs_users: arguments.needs_users,
+    };
+    select_landscapes(reader, query, plain.sources.clone(), io)
+}
+
+/// Whether loading has failed for something that this machine lacks.
+fn lacks_renderer(error: &CliError, flags: &InputArgs, io: &Io<'_>) -> bool {
+    let CliError::Operation(cause) = error else { return false };
+    let Some(SourceError { error, causes: None, .. }) = cause.downcast_ref() else { return false };
+    RenderOptions::new(flags.landscapes.render_timeout, flags.max_file_size, io).is_unusable(error)
 }
 
 /// Returns the paths of the unlisted manifests and separate checkouts that the command line supplies.

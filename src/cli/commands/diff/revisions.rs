@@ -119,7 +119,7 @@ impl DiffInputs {
             let sides = [(&old, &manifests.old), (&new, &manifests.new)];
             self.has_hidden_input = sides.into_iter().any(|(tree, inputs)| {
                 let read = inputs.iter().map(|input| self.revisions.sources.get(input.file));
-                has_hidden_input(tree, &read.collect::<Vec<_>>(), reader)
+                has_hidden_input(tree, &read.collect::<Vec<_>>(), true, reader)
             });
             self.revisions.landscapes = vec![manifests];
         }

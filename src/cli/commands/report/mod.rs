@@ -45,6 +45,7 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
         subject: CommandSubject::Profiles,
         notes_missing_export: io.are_directories(&args.paths),
         reports_coverage: !args.quiet,
+        needs_users: true,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
     let command = (AnalysisCommand::Report, Preview::default());

@@ -1,15 +1,15 @@
 //! Decides whether the manifests that a search has found are all that a directory has.
 //!
-//! The searches in text only save discovery in a repository of plain manifests.
+//! The searches in text only save discovery in a repository of plain manifests. They never decide
+//! that an unread file has no user of a profile.
 
 use std::collections::HashSet;
-
-use memchr::memmem;
 
 use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::config::file::NAME;
 use crate::base::model::object::GROUP;
 use crate::base::source::Source;
+use crate::base::yaml::decode_text;
 use crate::host::paths::matches_patterns;
 use crate::input::inputs::absolute_name;
 use crate::input::landscapes::deployers::has_deployer_marker;
@@ -24,6 +24,7 @@ use crate::input::repository::{FileTree, is_manifest_name, split_path};
 pub(crate) fn has_hidden_input(
     tree: &FileTree,
     read: &[&Source],
+    needs_users: bool,
     reader: &InputReader<'_>,
 ) -> bool {
     let has_overlay = read.iter().any(|source| is_overlay(source));
@@ -47,9 +48,10 @@ pub(crate) fn has_hidden_input(
             && !matches_patterns(reader.exclude(), &absolute)
             && !reader.exports().paths().iter().any(|export| absolute.starts_with(export))
     };
-    let finder = memmem::Finder::new(GROUP);
-    let may_have_objects =
-        |path: &str| tree.read(path).is_ok_and(|bytes| finder.find(&bytes).is_some());
+    let may_have_objects = |path: &str| {
+        let text = || decode_text(tree.read(path).ok()?).ok();
+        needs_users || text().is_none_or(|text| text.contains(GROUP))
+    };
     let mut unread = tree.files_in("").into_iter().filter(is_unread);
     // Among the manifests, these are directories that cannot be listed.
     let mut unavailable = tree.manifests_in("").into_iter().filter(|path| !is_manifest_name(path));
