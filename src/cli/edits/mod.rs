@@ -240,6 +240,8 @@ pub(super) struct EditCommand {
     pub may_promote: bool,
     /// Whether the edit relies on knowing every user of an entry, even if it removes none.
     pub needs_all_users: bool,
+    /// Whether an unused entry is removed, which `--notice` prevents.
+    pub may_remove_at_once: bool,
     /// What the edit does, as the reason for accepting its risks.
     pub purpose: String,
 }
@@ -440,8 +442,8 @@ impl EditCommand {
                  their directories or no path"
             }
             Cause::SideEffect(_) if self.edit_all => {
-                "if --profile or --profile-name excludes a profile that shares the source, omit it; \
-                 otherwise make the edit by hand"
+                "if a path, --profile or --profile-name excludes a profile that shares the source, \
+                 omit it; otherwise make the edit by hand"
             }
             Cause::SideEffect(_) => {
                 "if profiles share the source, edit them together with --all-profiles; otherwise \
@@ -453,6 +455,10 @@ impl EditCommand {
             }
             Cause::Conflict if can_edit_all() => {
                 "use --all-profiles to also edit the files that the landscapes do not share"
+            }
+            Cause::Conflict if self.may_remove_at_once => {
+                "if only some of them use the entry, --notice withdraws it in all, and removes it \
+                 in none"
             }
             // Such a report is only available for one landscape at a time.
             Cause::Conflict if self.format == ReportFormat::Data => {

@@ -62,6 +62,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         may_need_server_side: false,
         may_promote: !is_machine_type && args.classification != Some(NewClassification::Preview),
         needs_all_users: false,
+        may_remove_at_once: false,
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {

@@ -38,6 +38,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         may_need_server_side: true,
         may_promote: false,
         needs_all_users: false,
+        may_remove_at_once: false,
         purpose: "Migrate to machine capabilities".to_owned(),
     };
     let mut shown = view::ShownSections::default();

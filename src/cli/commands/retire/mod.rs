@@ -78,6 +78,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         may_need_server_side: false,
         may_promote: false,
         needs_all_users: true,
+        may_remove_at_once: retired.is_none() && args.notice.is_none(),
         purpose: format!("Retire {}", title.replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| match retired {
@@ -372,6 +373,7 @@ fn record_edit(
         .iter()
         .map(|comment| format!("the edit deletes the comment `{comment}`"))
         .chain(report.describe_users(plan))
+        .chain(report.describe_unlisted_users(plan))
         .chain(report.unannounced_removal_warning())
         .chain(report.upgrade_path_warning())
         .chain(failures)

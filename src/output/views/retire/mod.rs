@@ -387,8 +387,8 @@ impl<'a> RetireReport<'a> {
             .collect()
     }
 
-    /// Lists what could not be determined from the input.
-    pub(crate) fn caveats(&self, plan: &Retirement<'_>) -> Vec<String> {
+    /// Lists the users, and the possible users, that the plan cannot show.
+    pub(crate) fn describe_unlisted_users(&self, plan: &Retirement<'_>) -> Vec<String> {
         let mut lines = Vec::new();
         for shoot in &plan.unjudged {
             let shoot = describe_unquoted(shoot);
@@ -414,6 +414,12 @@ impl<'a> RetireReport<'a> {
                 "Unreadable documents may also use it. Fix or exclude those files.".to_owned(),
             );
         }
+        lines
+    }
+
+    /// Lists what could not be determined from the input.
+    pub(crate) fn caveats(&self, plan: &Retirement<'_>) -> Vec<String> {
+        let mut lines = self.describe_unlisted_users(plan);
         if plan.errors > 0 && plan.remaining == 0 {
             let errors = pluralize(plan.errors, "error");
             lines.push(format!("The profile already has {errors}; run `cpcap lint` for details."));

@@ -250,6 +250,60 @@ fn a_link_to_the_profile_is_the_same_file() {
 }
 
 #[test]
+fn a_hidden_shoot_is_a_user_in_any_encoding() {
+    let dir = Layout::new("hidden", ".shoots/web.yaml", String::new()).commit();
+    let text = format!("\u{feff}{}", shoot("m5.large"));
+    dir.write(".shoots/web.yaml", Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)));
+    commit(&dir);
+    let written = edit(&dir, "", &["retire", "machine-type", "m5.large"], "UTF-16");
+    assert!(written.is_some_and(|text| text.contains("m5.large")));
+}
+
+#[test]
+fn a_report_counts_the_shoots_that_uses_finds() {
+    let dir = Layout::new("plain", "shoots/web.yaml", shoot("m5.large")).commit();
+    let output = Dir::new();
+    let ran = dir.run(&["report", PROFILE, "--output", output.path().to_str().unwrap()]);
+    let pages = std::fs::read_dir(output.path()).unwrap();
+    let mut pages = pages.filter_map(|page| std::fs::read_to_string(page.unwrap().path()).ok());
+    assert!(pages.any(|page| page.contains("garden-shop/web")), "{}", describe(&ran));
+    assert!(dir.run(&["uses", PROFILE]).stdout.contains("garden-shop/web"));
+}
+
+#[test]
+fn retire_names_a_user_whose_maintenance_is_unknown() {
+    let web = shoot("m5.large").replace("name: web", "name: ${NAME}");
+    let dir = Layout::new("placeholder", "shoots/web.yaml", web).commit();
+    let ran = dir.run(&["retire", "machine-type", "m5.large", "--write"]);
+    assert_eq!(ran.exit.code(), 2);
+    assert!(ran.stderr.contains("Shoot garden-shop/${NAME} also uses it"), "{}", ran.stderr);
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn the_advice_for_a_base_that_overlays_share_leads_to_an_edit() {
+    let overlay = |name: &str| format!("resources: [../garden, web.yaml]\nnamespace: {name}\n");
+    let dir = Layout::new("overlays", "live/web.yaml", shoot("c5.large"))
+        .with("dev/web.yaml", shoot("m5.large"))
+        .with("garden/kustomization.yaml", "resources: [profile.yaml, batch.yaml]\n")
+        .with("live/kustomization.yaml", overlay("garden-live"))
+        .with("dev/kustomization.yaml", overlay("garden-dev"))
+        .commit();
+    let retire = ["retire", "machine-type", "c5.large", "-p", PROFILE, "--write"];
+    let add = ["add", "kubernetes", "1.35.0", "--all-profiles", "--write"];
+    for (command, mistake, advice, remedy) in [
+        (&retire[..], &[][..], "--notice withdraws it", &["--notice", "30d"][..]),
+        (&add, &["live"], "if a path, --profile", &[]),
+    ] {
+        let before = read_profile(&dir);
+        let refused = describe(&dir.run(&[command, mistake].concat()));
+        assert!(refused.contains(advice) && read_profile(&dir) == before, "{refused}");
+        let ran = dir.run(&[command, remedy].concat());
+        assert_ne!(read_profile(&dir), before, "{}", describe(&ran));
+    }
+}
+
+#[test]
 fn lint_and_a_hook_fail_for_an_application_that_does_not_parse() {
     let text = application("garden", "path: garden", PRUNE);
     let dir = Layout::new("Argo CD", "apps/garden.yaml", text).commit();
