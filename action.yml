@@ -93,13 +93,13 @@ runs:
           origin=$(echo "$release" | sha256)
         else
           # The binary embeds the documentation of its rules.
-          origin=$(cd "$GITHUB_ACTION_PATH" && find Cargo.toml Cargo.lock src docs -type f -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256)
+          origin=$(cd "$GITHUB_ACTION_PATH" && find Cargo.toml Cargo.lock crates src docs -type f -print0 | LC_ALL=C sort -z | xargs -0 cat | sha256)
         fi
         echo "cache-key=cpcap-${ImageOS:-$RUNNER_OS}-$RUNNER_ARCH-$origin" >> "$GITHUB_OUTPUT"
     - name: Restore the build
       id: cache
       if: ${{ steps.download.outputs.cache-key != '' }}
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: ${{ runner.temp }}/cpcap/bin
         key: ${{ steps.download.outputs.cache-key }}
@@ -120,7 +120,7 @@ runs:
     # A separate step, because the automatic save is skipped when the check fails.
     - name: Save the build
       if: ${{ steps.download.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true' }}
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v6
       with:
         path: ${{ runner.temp }}/cpcap/bin
         key: ${{ steps.download.outputs.cache-key }}

@@ -3,14 +3,14 @@
 #![allow(clippy::unwrap_used)]
 
 use cpcap::diff::{Revisions, diff};
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::internal::base::config::Settings;
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::base::yaml;
-use cpcap::internal::linter::lint::{lint, lint_parsed};
-use cpcap::internal::output::findings;
-use cpcap::internal::output::findings::{FindingDisplayOptions, FindingFormat};
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_base::config::Settings;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml;
+use cpcap_linter::lint::{lint, lint_parsed};
+use cpcap_output::findings;
+use cpcap_output::findings::{FindingDisplayOptions, FindingFormat};
 
 fn main() {
     divan::main();

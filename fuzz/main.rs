@@ -7,6 +7,7 @@
 //!
 //! A target stops at the first input that violates an invariant, panics or is too slow. That input
 //! is saved in `target/fuzz`, and the exit code is 1.
+#![allow(unreachable_pub, reason = "a binary exports nothing")]
 #![allow(
     clippy::print_stdout,
     clippy::print_stderr,

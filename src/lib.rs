@@ -37,29 +37,13 @@
 //! [`ManifestSet`], these functions and the types in their signatures are the whole API.
 //! `docs/development/architecture.md` describes the layers behind it.
 
-#![warn(unreachable_pub)]
+#![warn(missing_docs)]
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
-mod analysis;
+// For the binary and its tests. It is no part of the API.
 #[doc(hidden)]
-mod apply;
-mod base;
-#[doc(hidden)]
-mod cli;
-mod compare;
-mod edit;
-mod gardener;
-mod host;
-mod input;
-#[doc(hidden)]
-pub mod internal;
+pub mod cli;
 mod library;
-mod linter;
-#[doc(hidden)]
-mod lsp;
-mod ops;
-#[doc(hidden)]
-mod output;
 
 pub use library::modules::*;
 pub use library::{ImageError, ImageQuery, ManifestSet, SelectedImage};

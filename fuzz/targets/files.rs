@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cpcap::diff::{ChangeState, ChangedObject, Revisions};
-use cpcap::internal::analysis::landscape::{InputFile, parse_files};
-use cpcap::internal::base::config::baseline::{Baseline, accept, read as read_baseline};
-use cpcap::internal::base::config::file;
-use cpcap::internal::base::config::file::ValueParsers;
-use cpcap::internal::base::config::{ProviderRules, Settings};
-use cpcap::internal::base::finding::{ErrorType, Finding, Severity};
-use cpcap::internal::base::source::{FileId, Source, Sources, Span};
-use cpcap::internal::base::yaml;
-use cpcap::internal::compare::impact::{Impact, ImpactKind};
-use cpcap::internal::linter::lint::{LintOutcome, lint_with_context};
-use cpcap::internal::lsp::{PositionConverter, PositionEncoding, apply_changes};
-use cpcap::internal::ops::lint::fix::{FixJob, fix};
-use cpcap::internal::output::findings::{FindingDisplayOptions, FindingFormat};
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_base::config::baseline::{Baseline, accept, read as read_baseline};
+use cpcap_base::config::file;
+use cpcap_base::config::file::ValueParsers;
+use cpcap_base::config::{ProviderRules, Settings};
+use cpcap_base::finding::{ErrorType, Finding, Severity};
+use cpcap_base::source::{FileId, Source, Sources, Span};
+use cpcap_base::yaml;
+use cpcap_compare::impact::{Impact, ImpactKind};
+use cpcap_linter::lint::{LintOutcome, lint_with_context};
+use cpcap_lsp::{PositionConverter, PositionEncoding, apply_changes};
+use cpcap_ops::lint::fix::{FixJob, fix};
+use cpcap_output::findings::{FindingDisplayOptions, FindingFormat};
 use lsp_types::TextDocumentContentChangeEvent;
 use serde_json::Value;
 
@@ -34,7 +34,7 @@ const FORMATS: [FindingFormat; 6] = [
 fn print(format: FindingFormat, outcome: &LintOutcome, sources: &Sources) -> Vec<u8> {
     let mut out = Vec::new();
     // Writing into memory does not fail.
-    let _ = cpcap::internal::output::findings::write(
+    let _ = cpcap_output::findings::write(
         format,
         outcome,
         sources,
@@ -304,7 +304,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let (other, others) = file::read_configuration(&yaml::read(&sent), &sent, parsers);
     // Ignore spans, and sort maps as in JSON.
     let output = |config: &file::Configuration, problems: &[file::ConfigProblem]| {
-        let texts = |all: &[cpcap::internal::base::model::cursor::Spanned<String>]| {
+        let texts = |all: &[cpcap_base::model::cursor::Spanned<String>]| {
             all.iter().map(|text| text.value.clone()).collect::<Vec<_>>()
         };
         let mut severity: Vec<_> =
@@ -556,7 +556,7 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
     }
     let settings = settings();
     let step = text.len() / 8 + 1;
-    cpcap::internal::lsp::analyze_document(
+    cpcap_lsp::analyze_document(
         &sources,
         [&[one], &[]],
         one.file,
@@ -566,16 +566,12 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
             for at in (0..=text.len()).step_by(step) {
                 let at = Span::at(at).start;
                 let _ = (
-                    cpcap::internal::lsp::hover(view, at),
-                    cpcap::internal::lsp::completions(view, at, false),
-                    cpcap::internal::lsp::renamable(view, at),
+                    cpcap_lsp::hover(view, at),
+                    cpcap_lsp::completions(view, at, false),
+                    cpcap_lsp::renamable(view, at),
                 );
             }
-            let _ = (
-                cpcap::internal::lsp::symbols(view),
-                cpcap::internal::lsp::folds(view),
-                cpcap::internal::lsp::lenses(view),
-            );
+            let _ = (cpcap_lsp::symbols(view), cpcap_lsp::folds(view), cpcap_lsp::lenses(view));
         },
     );
     Ok(())

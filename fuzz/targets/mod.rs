@@ -21,11 +21,11 @@ pub mod tape;
 pub mod trees;
 pub mod values;
 
-use cpcap::internal::analysis::landscape::InputFile;
-use cpcap::internal::base::config::{Gates, Settings};
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::base::yaml;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::{Gates, Settings};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml;
 use serde_json::Value;
 use tape::Tape;
 

@@ -1,22 +1,20 @@
 //! Fuzz targets for NamespacedCloudProfile merging and Shoot maintenance.
 
-use cpcap::internal::analysis::landscape::{DecodedObject, Landscape, parse_files};
-use cpcap::internal::analysis::resolution::parents::{
-    DefaultedChild, ParentProfile, as_namespaced,
-};
-use cpcap::internal::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::base::model::shoot::Shoot;
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::model::version::Version;
-use cpcap::internal::base::source::Sources;
-use cpcap::internal::base::yaml;
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::maintenance::{
+use cpcap_analysis::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap_analysis::resolution::parents::{DefaultedChild, ParentProfile, as_namespaced};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml;
+use cpcap_gardener::effective;
+use cpcap_gardener::maintenance::{
     Cluster, Maintenance, Outcome, SimulatedWindow, UpdateMethod, just_after,
 };
-use cpcap::internal::gardener::matching::Matcher;
-use cpcap::internal::gardener::merge;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::merge;
 use serde_json::{Value, json};
 
 use super::tape::Tape;

@@ -1,11 +1,11 @@
 //! Fuzz targets for YAML parsing and object decoding.
 
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::internal::base::model::canonical;
-use cpcap::internal::base::model::canonical::SerializationPurpose;
-use cpcap::internal::base::model::schema;
-use cpcap::internal::base::source::Sources;
-use cpcap::internal::base::yaml;
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_base::model::canonical;
+use cpcap_base::model::canonical::SerializationPurpose;
+use cpcap_base::model::schema;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml;
 use serde_json::{Map, Value};
 
 use super::{input, landscape, text, trees};
@@ -98,7 +98,7 @@ struct ObjectSummary {
 fn decode_objects(sources: &Sources, input: InputFile) -> Vec<ObjectSummary> {
     let files = parse_files(sources, &[input]);
     let landscape = Landscape::new(&files);
-    let entry = |item: &cpcap::internal::analysis::landscape::DecodedObject<'_>| {
+    let entry = |item: &cpcap_analysis::landscape::DecodedObject<'_>| {
         let kind = item.object.kind.as_str();
         let mut rejected: Vec<String> = item
             .shape

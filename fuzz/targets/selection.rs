@@ -1,9 +1,9 @@
 //! Compares bitset-based compatibility and selection with a naive list-based implementation.
 
-use cpcap::internal::base::model::cloudprofile::CloudProfile;
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::base::yaml;
-use cpcap::internal::gardener::capability::{
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::yaml;
+use cpcap_gardener::capability::{
     BitLayout, CapabilityRow, SelectionOutcome, Vocabulary, choose_flavor, select,
 };
 use serde_json::{Map, Value, json};

@@ -1,7 +1,7 @@
 //! Generates YAML and checks that the single-pass parser builds the same trees as the general
 //! parser. Shared by `main.rs` and the integration tests.
 
-use cpcap::internal::base::yaml;
+use cpcap_base::yaml;
 use fastrand::Rng;
 
 /// The tokens of generated lines.

@@ -2,13 +2,13 @@
 
 use std::cmp::Ordering;
 
-use cpcap::internal::base::model::constraint::{Constraint, Operator};
-use cpcap::internal::base::model::duration::Duration;
-use cpcap::internal::base::model::natural::compare_naturally;
-use cpcap::internal::base::model::normalised::{cmp_normalised, normalised};
-use cpcap::internal::base::model::quantity::Quantity;
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::model::version::Version;
+use cpcap_base::model::constraint::{Constraint, Operator};
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::model::normalised::{cmp_normalised, normalised};
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
 
 /// Tokens for versions and constraints.
 const VERSION_TOKENS: [&str; 32] = [

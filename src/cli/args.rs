@@ -2,6 +2,7 @@
 
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::{Parser, Subcommand};
+use cpcap_lsp::args::LspArgs;
 
 use crate::cli::commands::add::args::AddArgs;
 use crate::cli::commands::check::args::CheckArgs;
@@ -24,7 +25,6 @@ use crate::cli::commands::schema::args::SchemaArgs;
 use crate::cli::commands::table::args::TableArgs;
 use crate::cli::commands::uses::args::UsesArgs;
 use crate::cli::commands::verbs::args::VerbsArgs;
-use crate::lsp::args::LspArgs;
 
 const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Green.on_default().bold())

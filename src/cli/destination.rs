@@ -8,12 +8,11 @@ use std::path::{Path, PathBuf};
 use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
-
-use crate::host::paths::{find_checkout_root, normalize_path, resolve_argument};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs;
-use crate::input::repository::Confinement;
-use crate::output::findings::{Checkout, FindingFormat};
+use cpcap_host::paths::{find_checkout_root, normalize_path, resolve_argument};
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::inputs;
+use cpcap_input::repository::Confinement;
+use cpcap_output::findings::{Checkout, FindingFormat};
 
 /// An output format and its file, or `None` for stdout.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,8 +6,7 @@ use std::collections::HashMap;
 
 use clap::builder::PossibleValue;
 use clap::{Arg, Command};
-
-use crate::output::wrap::display_width;
+use cpcap_output::wrap::display_width;
 
 /// Longer lines are hard to read.
 pub(super) const MAX_WIDTH: usize = 100;

@@ -4,8 +4,7 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, Command, Error};
-
-use crate::base::shell::{quote_argument, quote_path_argument};
+use cpcap_base::shell::{quote_argument, quote_path_argument};
 
 /// Returns the hints for `error`. If there are any, clap's suggestions are removed from it, because
 /// they compare only spellings.

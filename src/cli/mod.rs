@@ -20,18 +20,17 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches};
 
-pub use crate::host::io::{Exit, Io};
 pub use args::Cli;
+pub use cpcap_host::io::{Exit, Io};
 
-use crate::base::progress::Step;
-use crate::host::signals;
-use crate::host::{CliError, CliResult, io, status_line};
-use crate::lsp;
 use args::CliCommand;
 use commands::{
     add, check, completions, config, diff, explain, init, lint, maintain, man, match_, migrate,
     render, report, resolve, retire, rules, schema, table, uses, verbs,
 };
+use cpcap_base::progress::Step;
+use cpcap_host::signals;
+use cpcap_host::{CliError, CliResult, io, status_line};
 
 /// Runs cpcap with the arguments, streams, clock and environment of the process.
 pub fn main() -> ExitCode {
@@ -160,7 +159,7 @@ fn run_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
         CliCommand::Config(args) => config::run(args, io),
         CliCommand::Init(args) => init::run(args, io),
         CliCommand::Completions(args) => completions::run(args, plugin, io),
-        CliCommand::Lsp(args) => lsp::run(args, io).map_err(CliError::from),
+        CliCommand::Lsp(args) => cpcap_lsp::run(args, io).map_err(CliError::from),
         CliCommand::Man(args) => man::run(args, Cli::command(), io),
         CliCommand::Explain(args) => explain::run(args, io),
         CliCommand::Schema(args) => schema::run(args, io),

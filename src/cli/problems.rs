@@ -2,18 +2,18 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
-use crate::analysis::messages::{describe_object, pluralize};
-use crate::analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
-use crate::analysis::uses::required_fields;
-use crate::analysis::{Manifests, Snapshot, Uncertainty};
-use crate::base::config::{Preview, Settings};
-use crate::base::source::{FileId, Sources};
-use crate::host::{CliResult, Exit, Io};
-use crate::input::runner::{self, InputRequest, LoadedInputs};
-use crate::linter::lint::{ValidatedProfiles, describe_uncertainty, validate_profiles};
-use crate::output::views::unknown::describe_unknown;
+use cpcap_analysis::landscape::forms::ShootForm;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap_analysis::messages::{describe_object, pluralize};
+use cpcap_analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
+use cpcap_analysis::uses::required_fields;
+use cpcap_analysis::{Manifests, Snapshot, Uncertainty};
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::source::{FileId, Sources};
+use cpcap_host::{CliResult, Exit, Io};
+use cpcap_input::runner::{self, InputRequest, LoadedInputs};
+use cpcap_linter::lint::{ValidatedProfiles, describe_uncertainty, validate_profiles};
+use cpcap_output::views::unknown::describe_unknown;
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
 /// part of its verdict.

@@ -3,16 +3,16 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::suggestion::format_suggestion;
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::Preview;
+use cpcap_base::config::shoot_pattern::select_compared_name;
+use cpcap_gardener::matching::NamePattern;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::suggestion::format_suggestion;
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::Preview;
-use crate::base::config::shoot_pattern::select_compared_name;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
-use crate::gardener::matching::NamePattern;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
 
 /// Selects Shoots by name.
 #[derive(Clone, Debug, Default, Args)]

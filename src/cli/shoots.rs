@@ -1,9 +1,9 @@
 //! Warnings and exit codes shared by `resolve` and `maintain`.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{Sources, Span};
-use crate::host::{Exit, Io};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{Sources, Span};
+use cpcap_host::{Exit, Io};
 
 /// Reports a field that the API server cannot default.
 pub(super) fn warn_about_defaulting_error(

@@ -6,9 +6,8 @@
 use std::io::{self, Write};
 
 use clap::ArgMatches;
-
-use crate::base::text::is_invisible_or_control;
-use crate::host::{Exit, Io};
+use cpcap_base::text::is_invisible_or_control;
+use cpcap_host::{Exit, Io};
 
 /// The formats that can have colours and hyperlinks.
 const STYLED_FORMATS: [&str; 4] = ["compact", "human", "table", "text"];
@@ -39,15 +38,9 @@ fn prints_data(options: &ArgMatches) -> bool {
         && !matches!(options.try_get_one::<bool>("diff"), Ok(Some(true)))
 }
 
-impl Io<'_> {
-    /// Prints a manifest or other data, which is unchanged unless it goes to a terminal.
-    pub(super) fn print_data(&mut self, bytes: &[u8]) -> io::Result<()> {
-        if self.stdout_terminal {
-            write_escaped(bytes, self.stdout)
-        } else {
-            self.stdout.write_all(bytes)
-        }
-    }
+/// Prints a manifest or other data, which is unchanged unless it goes to a terminal.
+pub(super) fn print_data(io: &mut Io<'_>, bytes: &[u8]) -> io::Result<()> {
+    if io.stdout_terminal { write_escaped(bytes, io.stdout) } else { io.stdout.write_all(bytes) }
 }
 
 struct TerminalGuard<'a> {

@@ -1,10 +1,12 @@
 //! Compares two revisions, and gives the verdict of `cpcap diff`.
 
-use crate::base::config::Settings;
-use crate::base::source::Sources;
-use crate::compare::plan::{Comparison, ComparisonStorage, ParsedRevisions, compare_revisions};
-use crate::compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::output::views::diff::DiffReport;
+use std::ops::Deref;
+
+use cpcap_base::config::Settings;
+use cpcap_base::source::Sources;
+use cpcap_compare::plan::{self, ComparisonStorage, ParsedRevisions, compare_revisions};
+use cpcap_compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
+use cpcap_output::views::diff::DiffReport;
 
 /// Compares two revisions. The result borrows intermediate data, so it is passed to `consume`.
 ///
@@ -45,7 +47,18 @@ pub fn diff<T>(
     consume: impl FnOnce(&Comparison<'_>) -> T,
 ) -> T {
     let mut storage = ComparisonStorage::default();
-    consume(&compare_revisions(revisions, settings, &mut storage))
+    consume(&Comparison(compare_revisions(revisions, settings, &mut storage)))
+}
+
+/// The result of [`diff`]. It dereferences to the changed objects, findings and open questions.
+pub struct Comparison<'a>(plan::Comparison<'a>);
+
+impl<'a> Deref for Comparison<'a> {
+    type Target = plan::Comparison<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
 }
 
 impl Comparison<'_> {

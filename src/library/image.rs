@@ -3,22 +3,23 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::ManifestSet;
-use crate::analysis::landscape::parse_files;
-use crate::analysis::messages::artifacts::describe_lookup_failure;
-use crate::analysis::messages::suggestion::format_suggestion;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::{Manifests, Snapshot, Uncertainty};
-use crate::base::config::ProviderRules;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::image_selection::ImageSelector;
-use crate::gardener::matching::{Query, ValueOrigins, regions_without_machine_type};
-use crate::gardener::provider::lookup::{MissingArtifact, NoArtifact};
-use crate::linter::lint::describe_uncertainty;
-use crate::ops::match_::{
+use cpcap_analysis::landscape::parse_files;
+use cpcap_analysis::messages::artifacts::describe_lookup_failure;
+use cpcap_analysis::messages::suggestion::format_suggestion;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::{Manifests, Snapshot, Uncertainty};
+use cpcap_base::config::ProviderRules;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::image_selection::ImageSelector;
+use cpcap_gardener::matching::{Query, ValueOrigins, regions_without_machine_type};
+use cpcap_gardener::provider::lookup::{MissingArtifact, NoArtifact};
+use cpcap_linter::lint::describe_uncertainty;
+use cpcap_ops::match_::{
     HardwareSplit, MatchOptions, NameLookup, ProfileMatch, find_unreadable_field,
     require_known_names,
 };
+
+use super::ManifestSet;
 
 /// The argument of [`ManifestSet::select_image`].
 #[derive(Clone, Debug)]

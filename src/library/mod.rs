@@ -4,12 +4,12 @@ pub(crate) mod comparison;
 mod image;
 pub(crate) mod modules;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::Settings;
-use crate::base::finding::Finding;
-use crate::base::model::time::Time;
-use crate::base::source::{Source, Sources};
-use crate::linter::lint::lint;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_linter::lint::lint;
 
 pub use image::{ImageError, ImageQuery, SelectedImage};
 

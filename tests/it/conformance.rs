@@ -3,14 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::internal::base::config::Operation;
-use cpcap::internal::base::finding::{Finding, Origin};
-use cpcap::internal::base::model::cloudprofile::CloudProfile;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::merge::DroppedVersions;
-use cpcap::internal::linter::lint::lint;
+use cpcap_analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_base::config::Operation;
+use cpcap_base::finding::{Finding, Origin};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::effective;
+use cpcap_gardener::merge::DroppedVersions;
+use cpcap_linter::lint::lint;
 use serde_json::{Value, json};
 
 use crate::common::errors::{compare, server_errors, settings};
@@ -92,10 +92,8 @@ fn areas() -> Vec<Area> {
         };
         PROVIDER_AREAS.iter().map(area)
     };
-    core.chain(
-        cpcap::internal::gardener::provider::ALL.iter().flat_map(|provider| item(provider.name)),
-    )
-    .collect()
+    core.chain(cpcap_gardener::provider::ALL.iter().flat_map(|provider| item(provider.name)))
+        .collect()
 }
 
 /// All areas with randomly mutated inputs.
@@ -420,8 +418,8 @@ fn first_profile<'a>(landscape: &'a Landscape<'a>) -> &'a CloudProfile<'a> {
 }
 
 fn canonical_json(profile: &CloudProfile<'_>) -> Value {
-    let map = |capabilities: &cpcap::internal::base::model::cloudprofile::Capabilities<'_>| {
-        let entry = |capability: &cpcap::internal::base::model::cloudprofile::Capability<'_>| {
+    let map = |capabilities: &cpcap_base::model::cloudprofile::Capabilities<'_>| {
+        let entry = |capability: &cpcap_base::model::cloudprofile::Capability<'_>| {
             (
                 (*capability.name).to_owned(),
                 capability.values.iter().map(|value| json!(value.value)).collect(),
@@ -485,8 +483,7 @@ fn is_decode(finding: &Finding) -> bool {
 fn is_unknown_field(finding: &Finding) -> bool {
     is_decode(finding)
         && finding.message.contains("field")
-        && cpcap::internal::linter::rules::find(finding.rule)
-            .is_some_and(|rule| rule.name.ends_with("-field"))
+        && cpcap_linter::rules::find(finding.rule).is_some_and(|rule| rule.name.ends_with("-field"))
 }
 
 fn ensure_decoded(findings: &[Finding]) -> Result<(), String> {

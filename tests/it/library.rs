@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use cpcap::internal::base::finding::Severity;
-use cpcap::internal::base::model::time::Time;
+use cpcap::finding::Severity;
+use cpcap::model::time::Time;
 use cpcap::{ImageQuery, ManifestSet};
 
 use crate::common::{golden, root};
@@ -73,4 +73,11 @@ fn the_profile_must_be_unique_and_readable() {
         describe(&both, &query.in_profile("garden-x/mine")),
     ];
     golden("testdata/golden/library/profiles.txt", &(results.join("\n") + "\n"));
+}
+
+#[test]
+fn sources_keep_the_deployment_that_they_are_created_for() {
+    let mut deployment = cpcap::source::Sources::default().deployment().clone();
+    deployment.objects_exist = true;
+    assert!(cpcap::source::Sources::for_deployment(deployment).deployment().objects_exist);
 }

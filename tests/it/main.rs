@@ -1,4 +1,5 @@
 //! The integration test binary. Run one module with `cargo test --locked --test it MODULE::`.
+#![allow(unreachable_pub, reason = "a binary exports nothing")]
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stdout)]
 
 mod analysis;
@@ -11,7 +12,6 @@ mod library;
 mod lsp;
 mod output;
 mod properties;
-mod providers;
 mod rules;
 #[path = "../support/mod.rs"]
 mod support;

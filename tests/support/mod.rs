@@ -56,7 +56,7 @@ pub fn golden(path: impl AsRef<Path>, actual: &str) {
 
 /// The result of a command line.
 pub struct Ran {
-    pub exit: cpcap::internal::cli::Exit,
+    pub exit: cpcap::cli::Exit,
     pub stdout: String,
     pub stderr: String,
 }
@@ -119,13 +119,13 @@ impl Dir {
     }
 
     /// Runs a command line returned by [`parse_args`].
-    pub fn run_parsed(&self, cli: &cpcap::internal::cli::Cli) -> Ran {
-        ran(self.path(), &[], &|_| None, None, |io| cpcap::internal::cli::run_parsed(cli, io))
+    pub fn run_parsed(&self, cli: &cpcap::cli::Cli) -> Ran {
+        ran(self.path(), &[], &|_| None, None, |io| cpcap::cli::run_parsed(cli, io))
     }
 }
 
 /// Parses a command line once for repeated runs.
-pub fn parse_args(args: &[&str]) -> cpcap::internal::cli::Cli {
+pub fn parse_args(args: &[&str]) -> cpcap::cli::Cli {
     clap::Parser::try_parse_from(with_program_name(args)).unwrap()
 }
 
@@ -151,7 +151,7 @@ pub fn run_at(
 
 /// Keeps a test from passing because its command never ran.
 #[track_caller]
-fn reject_usage_error(args: &[&str], exit: cpcap::internal::cli::Exit) {
+fn reject_usage_error(args: &[&str], exit: cpcap::cli::Exit) {
     if exit.code() == 2
         && let Some(error) = find_usage_error(args)
     {
@@ -160,8 +160,7 @@ fn reject_usage_error(args: &[&str], exit: cpcap::internal::cli::Exit) {
 }
 
 fn find_usage_error(args: &[&str]) -> Option<clap::Error> {
-    let parsed: Result<cpcap::internal::cli::Cli, _> =
-        clap::Parser::try_parse_from(with_program_name(args));
+    let parsed: Result<cpcap::cli::Cli, _> = clap::Parser::try_parse_from(with_program_name(args));
     // The help and the version are errors too.
     parsed.err().filter(clap::Error::use_stderr)
 }
@@ -177,7 +176,7 @@ pub fn run_unchecked(
     let lookup =
         |name: &str| env.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned());
     let args = with_program_name(args).map(Into::into);
-    ran(cwd, stdin.as_bytes(), &lookup, width, |io| cpcap::internal::cli::run(args, io))
+    ran(cwd, stdin.as_bytes(), &lookup, width, |io| cpcap::cli::run(args, io))
 }
 
 /// Prepends the program name to the arguments.
@@ -191,17 +190,17 @@ fn ran(
     mut stdin: &[u8],
     env: &dyn Fn(&str) -> Option<String>,
     width: Option<usize>,
-    run: impl FnOnce(&mut cpcap::internal::cli::Io<'_>) -> cpcap::internal::cli::Exit,
+    run: impl FnOnce(&mut cpcap::cli::Io<'_>) -> cpcap::cli::Exit,
 ) -> Ran {
     let mut stdout = Vec::new();
     let mut stderr = Vec::new();
-    let exit = run(&mut cpcap::internal::cli::Io {
+    let exit = run(&mut cpcap::cli::Io {
         stdin: &mut stdin,
         stdout: &mut stdout,
         stderr: &mut stderr,
         env,
         cwd: cwd.to_path_buf(),
-        now: cpcap::internal::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
+        now: cpcap_base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
         stdout_terminal: false,
         stderr_terminal: false,
         width,
@@ -220,12 +219,12 @@ pub fn run_to(
     cwd: &Path,
     args: &[&str],
     stdout: &mut dyn std::io::Write,
-    now: cpcap::internal::base::model::time::Time,
-) -> (cpcap::internal::cli::Exit, String) {
+    now: cpcap_base::model::time::Time,
+) -> (cpcap::cli::Exit, String) {
     let mut stderr = Vec::new();
-    let exit = cpcap::internal::cli::run(
+    let exit = cpcap::cli::run(
         with_program_name(args).map(Into::into),
-        &mut cpcap::internal::cli::Io {
+        &mut cpcap::cli::Io {
             stdin: &mut std::io::empty(),
             stdout,
             stderr: &mut stderr,
@@ -258,6 +257,17 @@ pub fn files_below(path: &str) -> Vec<PathBuf> {
     }
     found.sort();
     found
+}
+
+/// Every Rust file in the `src` directories of the workspace.
+pub fn source_files() -> Vec<PathBuf> {
+    let crates = fs::read_dir(root().join("crates")).unwrap();
+    let crates = crates.map(|entry| format!("crates/{}/src", entry.unwrap().file_name().display()));
+    let mut files: Vec<_> =
+        crates.chain(["src".to_owned()]).flat_map(|dir| files_below(&dir)).collect();
+    files.retain(|path| path.extension().is_some_and(|extension| extension == "rs"));
+    files.sort();
+    files
 }
 
 /// Runs git with a fixed identity and date, so that commit IDs are reproducible.

@@ -1,6 +1,7 @@
 //! One test per transcript and per manual page, named by its path. See [`replay`] for the syntax.
 //!
 //! Run one with `cargo test --locked --test transcripts apply/users-first`.
+#![allow(unreachable_pub, reason = "a binary exports nothing")]
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 mod full_size;

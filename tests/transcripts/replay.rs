@@ -19,7 +19,7 @@ use std::process::Command;
 use std::sync::LazyLock;
 
 use clap::CommandFactory;
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 
 use crate::full_size::generate_profile;
 use crate::rule_pages::write_bad_example;
@@ -27,7 +27,7 @@ use crate::support::{Dir, compare_golden, files_below, git, root, run_unchecked}
 
 /// The commands that have the option `--expand`.
 static EXPANDING_COMMANDS: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let cli = cpcap::internal::cli::Cli::command();
+    let cli = cpcap::cli::Cli::command();
     let commands = cli.get_subcommands().filter(|command| {
         command.get_arguments().any(|argument| argument.get_long() == Some("expand"))
     });

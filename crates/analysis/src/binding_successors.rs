@@ -4,13 +4,14 @@ use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::bindings::BoundObject;
-use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject, literal};
-use crate::analysis::neighbors::references::ShootReference;
-use crate::gardener::shoot::validation::{BindingSuccessor, name_migrated_binding};
+use cpcap_gardener::shoot::validation::{BindingSuccessor, name_migrated_binding};
+
+use crate::Snapshot;
+use crate::landscape::DecodedObject;
+use crate::neighbors::Neighbors;
+use crate::neighbors::bindings::BoundObject;
+use crate::neighbors::object::{CREDENTIALS_BINDING, InputObject, literal};
+use crate::neighbors::references::ShootReference;
 
 /// What two bindings must have in common to be interchangeable.
 #[derive(PartialEq, Eq, Hash)]
@@ -33,7 +34,7 @@ impl<'a> BindingKey<'a> {
 
 /// Sets `binding_successor` for each Shoot whose SecretBinding has an equivalent in the snapshot, or
 /// cannot get one.
-pub(crate) fn link_binding_successors(snapshot: &Snapshot<'_>) {
+pub fn link_binding_successors(snapshot: &Snapshot<'_>) {
     let neighbors = LazyCell::new(|| {
         let files = [snapshot.input.files(), snapshot.context.files()].concat();
         Neighbors::new(snapshot.sources, &files, None)
@@ -52,7 +53,8 @@ pub(crate) fn link_binding_successors(snapshot: &Snapshot<'_>) {
 }
 
 impl DecodedObject<'_> {
-    pub(crate) fn find_binding_successor(&self) -> &BindingSuccessor {
+    #[doc(hidden)]
+    pub fn find_binding_successor(&self) -> &BindingSuccessor {
         self.binding_successor.get().map_or(&BindingSuccessor::Created, |successor| successor)
     }
 }

@@ -1,22 +1,23 @@
 //! Reads what gardener-operator knows about the API server: its feature gates from the `Garden`
 //! resources, and its version from the `gardener-info` ConfigMap.
 
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::neighbors::object::{CONFIG_MAP, list_objects};
-use crate::base::config::gate_names;
-use crate::base::model::cursor::Cursor;
-use crate::base::release::GardenerRelease;
-use crate::base::source::{Place, Sources};
-use crate::base::yaml;
+use cpcap_base::config::gate_names;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::source::{Place, Sources};
+use cpcap_base::yaml;
 
-pub(crate) const INFO_NAME: &str = "gardener-info";
-pub(crate) const INFO_NAMESPACE: &str = "gardener-system-public";
+use crate::landscape::{InputFile, parse_files};
+use crate::neighbors::object::{CONFIG_MAP, list_objects};
+
+pub const INFO_NAME: &str = "gardener-info";
+pub const INFO_NAMESPACE: &str = "gardener-system-public";
 const API_GROUP: &str = "operator.gardener.cloud/";
 const GATES_PATH: [&str; 5] =
     ["spec", "virtualCluster", "gardener", "gardenerAPIServer", "featureGates"];
 
 /// What one Garden says about a feature gate that affects validation.
-pub(crate) struct GardenGate {
+pub struct GardenGate {
     pub name: &'static str,
     pub is_set: bool,
     /// `None` if the gate is not set, or not a boolean.
@@ -25,12 +26,12 @@ pub(crate) struct GardenGate {
 }
 
 /// A quick test that avoids parsing every file twice.
-pub(crate) fn may_contain_garden(text: &str) -> bool {
+pub fn may_contain_garden(text: &str) -> bool {
     memchr::memmem::find(text.as_bytes(), API_GROUP.as_bytes()).is_some()
 }
 
 /// Returns one entry for each Garden and known gate.
-pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<GardenGate> {
+pub fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<GardenGate> {
     let mut gates = Vec::new();
     for input in inputs {
         let text = sources.get(input.file).text();
@@ -61,7 +62,7 @@ pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<
 }
 
 /// The version in a stored `gardener-info` ConfigMap.
-pub(crate) struct PublishedVersion {
+pub struct PublishedVersion {
     /// `None` if the ConfigMap has no version that cpcap understands.
     pub release: Option<GardenerRelease>,
     pub place: Place,
@@ -69,10 +70,7 @@ pub(crate) struct PublishedVersion {
 
 /// Reads the first export that has the ConfigMap. A manifest does not count, because a pull request
 /// can edit it unnoticed.
-pub(crate) fn read_published_version(
-    sources: &Sources,
-    inputs: &[InputFile],
-) -> Option<PublishedVersion> {
+pub fn read_published_version(sources: &Sources, inputs: &[InputFile]) -> Option<PublishedVersion> {
     let exports = &sources.deployment().stored_files;
     let may_have_version = |input: &&InputFile| {
         let source = sources.get(input.file);

@@ -1,26 +1,28 @@
 //! The objects in the input and the references between them.
 
-pub(crate) mod binding_successors;
-pub(crate) mod embedded;
-pub(crate) mod forecast;
-pub(crate) mod garden;
-pub(crate) mod landscape;
-pub(crate) mod machine_catalog;
-pub(crate) mod manifest_gaps;
-pub(crate) mod merged;
-pub(crate) mod messages;
-pub(crate) mod namesakes;
-pub(crate) mod neighbors;
-pub(crate) mod pool_images;
-pub(crate) mod probes;
-pub(crate) mod profile_errors;
-pub(crate) mod projects;
-pub(crate) mod resolution;
-mod snapshot;
-pub(crate) mod source_map;
-pub(crate) mod template_outline;
-mod uncertainty;
-pub(crate) mod uses;
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
-pub(crate) use snapshot::{Manifests, Snapshot};
-pub(crate) use uncertainty::Uncertainty;
+pub mod binding_successors;
+pub mod embedded;
+pub mod forecast;
+pub mod garden;
+pub mod landscape;
+pub mod machine_catalog;
+pub mod manifest_gaps;
+pub mod merged;
+pub mod messages;
+pub mod namesakes;
+pub mod neighbors;
+pub mod pool_images;
+pub mod probes;
+pub mod profile_errors;
+pub mod projects;
+pub mod resolution;
+mod snapshot;
+pub mod source_map;
+pub mod template_outline;
+mod uncertainty;
+pub mod uses;
+
+pub use snapshot::{Manifests, Snapshot};
+pub use uncertainty::Uncertainty;

@@ -1,15 +1,16 @@
 //! Tells Shoot validation which values of a manifest are unknown.
 
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::base::model::path::FieldPath;
-use crate::gardener::shoot::validation::UnknownValues;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::shoot::validation::UnknownValues;
+
+use crate::landscape::rejected_fields::RejectedFields;
+use crate::landscape::unreadable_fields::UnreadableFields;
 
 /// The values that are templated, undecodable or written under a misspelled key.
-pub(crate) struct ManifestGaps<'a>(pub &'a UnreadableFields, pub &'a RejectedFields);
+pub struct ManifestGaps<'a>(pub &'a UnreadableFields, pub &'a RejectedFields);
 
 impl ManifestGaps<'_> {
-    pub(crate) fn if_any(&self) -> Option<&dyn UnknownValues> {
+    pub fn if_any(&self) -> Option<&dyn UnknownValues> {
         if self.0.is_empty() && self.1.is_empty() { None } else { Some(self) }
     }
 }

@@ -1,10 +1,11 @@
 //! Visits effective profiles in parallel, each with the objects that use it.
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
-use crate::base::grouping::group_by_key;
-use crate::base::threads;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::threads;
+
+use crate::Snapshot;
+use crate::landscape::DecodedObject;
+use crate::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 
 /// A profile in each snapshot.
 type Profiles<'a, const N: usize> = [Option<&'a DecodedObject<'a>>; N];
@@ -16,7 +17,7 @@ type Profiles<'a, const N: usize> = [Option<&'a DecodedObject<'a>>; N];
 ///
 /// # Panics
 /// If `visit` omits a result, because callers pair them with the members by position.
-pub(crate) fn visit_merged<'a, 'm, const N: usize, M: Sync, R: Send>(
+pub fn visit_merged<'a, 'm, const N: usize, M: Sync, R: Send>(
     snapshots: [&Snapshot<'a>; N],
     members: &'m [M],
     profiles_of: impl Fn(&'m M) -> Profiles<'a, N>,
@@ -44,7 +45,7 @@ pub(crate) fn visit_merged<'a, 'm, const N: usize, M: Sync, R: Send>(
 impl<'a> Snapshot<'a> {
     /// Like [`visit_merged`], for one question about each profile. The result is `None` for a profile
     /// that cannot be merged.
-    pub(crate) fn visit_profiles<R: Send>(
+    pub fn visit_profiles<R: Send>(
         &self,
         profiles: &[ProfileObjects<'a>],
         visit: impl Fn(&EffectiveProfile<'a>) -> R + Sync,
@@ -58,7 +59,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Merges one profile for a caller that cannot leave its thread, such as a serializer.
-    pub(crate) fn with_merged<R>(
+    pub fn with_merged<R>(
         &self,
         profile: ProfileObjects<'a>,
         visit: impl FnOnce(&EffectiveProfile<'a>) -> R,

@@ -3,15 +3,16 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::base::source::Sources;
-use crate::base::yaml::scan_placeholders;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml::scan_placeholders;
+
+use crate::landscape::{DecodedObject, Landscape};
+use crate::messages::{join_truncated, quoted};
 
 const MAX_LISTED: usize = 3;
 
 /// Whether the deployer supplies the namespace, as a default or as a variable.
-pub(crate) fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
+pub fn lacks_namespace(shoot: &DecodedObject<'_>) -> bool {
     let namespace = shoot.object.namespace();
     let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     matches!(namespace, "" | "default") || !namespace.bytes().all(is_name)
@@ -27,17 +28,17 @@ fn split_variable_name<'a>(shoot: &DecodedObject<'a>) -> Option<(&'a str, &'a st
 }
 
 /// Whether the deployer supplies the name, or part of it.
-pub(crate) fn lacks_name(shoot: &DecodedObject<'_>) -> bool {
+pub fn lacks_name(shoot: &DecodedObject<'_>) -> bool {
     split_variable_name(shoot).is_some()
 }
 
 /// Returns the field of `metadata` that keeps a manifest from matching a stored Shoot.
-pub(crate) fn find_unknown_key(shoot: &DecodedObject<'_>) -> &'static str {
+pub fn find_unknown_key(shoot: &DecodedObject<'_>) -> &'static str {
     if lacks_name(shoot) { "name" } else { "namespace" }
 }
 
 /// Says how to tell cpcap the value of the field that [`find_unknown_key`] returns.
-pub(crate) fn advise_key(shoot: &DecodedObject<'_>, sources: &Sources) -> &'static str {
+pub fn advise_key(shoot: &DecodedObject<'_>, sources: &Sources) -> &'static str {
     if lacks_name(shoot) {
         "give the placeholder in the name a value in the `variables` of a landscape in \
              .cpcap.yaml"
@@ -47,7 +48,7 @@ pub(crate) fn advise_key(shoot: &DecodedObject<'_>, sources: &Sources) -> &'stat
 }
 
 /// Says how to tell cpcap the namespace of a Shoot.
-pub(crate) fn advise_namespace(shoot: &DecodedObject<'_>, sources: &Sources) -> &'static str {
+pub fn advise_namespace(shoot: &DecodedObject<'_>, sources: &Sources) -> &'static str {
     let mut inputs = shoot.source.rendered_from().unwrap_or_default().iter();
     // A deployer's own object names the namespace of its release.
     let is_helm_source = shoot.membership(sources).is_none()
@@ -65,13 +66,10 @@ pub(crate) fn advise_namespace(shoot: &DecodedObject<'_>, sources: &Sources) -> 
 }
 
 /// The stored Shoots that have no manifest, by name.
-pub(crate) struct StoredNamesakes<'a>(BTreeMap<&'a str, Vec<&'a DecodedObject<'a>>>);
+pub struct StoredNamesakes<'a>(BTreeMap<&'a str, Vec<&'a DecodedObject<'a>>>);
 
 impl<'a> StoredNamesakes<'a> {
-    pub(crate) fn new(
-        items: impl Iterator<Item = &'a DecodedObject<'a>>,
-        sources: &Sources,
-    ) -> Self {
+    pub fn new(items: impl Iterator<Item = &'a DecodedObject<'a>>, sources: &Sources) -> Self {
         let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for item in items.filter(|item| item.is_shoot() && item.is_stored_state(sources)) {
             let name = *item.object.meta.name;
@@ -81,13 +79,13 @@ impl<'a> StoredNamesakes<'a> {
     }
 
     /// Those that have the name of `shoot`, in any project.
-    pub(crate) fn of(&self, shoot: &DecodedObject<'_>) -> &[&'a DecodedObject<'a>] {
+    pub fn of(&self, shoot: &DecodedObject<'_>) -> &[&'a DecodedObject<'a>] {
         let namesakes = self.0.get(*shoot.object.meta.name);
         namesakes.map_or(&[][..], Vec::as_slice)
     }
 
     /// Those that may be the same Shoot.
-    pub(crate) fn find_candidates(&self, shoot: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
+    pub fn find_candidates(&self, shoot: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
         let mut candidates = self.of(shoot).to_vec();
         candidates.retain(|other| lacks_namespace(shoot) || lacks_namespace(other));
         candidates
@@ -109,10 +107,7 @@ impl<'a> StoredNamesakes<'a> {
 }
 
 /// Explains why a manifest was not matched with one of the stored `candidates`.
-pub(crate) fn describe_candidates(
-    shoot: &DecodedObject<'_>,
-    candidates: &[&DecodedObject<'_>],
-) -> String {
+pub fn describe_candidates(shoot: &DecodedObject<'_>, candidates: &[&DecodedObject<'_>]) -> String {
     let names = candidates.iter().map(|other| quoted(&other.object.qualified()));
     format!(
         "without the {}, cpcap cannot tell whether this is {} {}",
@@ -126,14 +121,14 @@ pub(crate) fn describe_candidates(
 }
 
 /// A manifest that matches no stored Shoot, but may describe one.
-pub(crate) struct UnmatchedShoot<'a> {
+pub struct UnmatchedShoot<'a> {
     pub manifest: &'a DecodedObject<'a>,
     pub candidates: Vec<&'a DecodedObject<'a>>,
 }
 
 /// Lists such manifests in `input`. `exports` are the stored objects that were taken out of the
 /// landscapes because they have a manifest.
-pub(crate) fn find_unmatched_shoots<'a>(
+pub fn find_unmatched_shoots<'a>(
     input: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     exports: &'a [DecodedObject<'a>],

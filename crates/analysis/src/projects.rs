@@ -2,17 +2,18 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::base::model::object::GROUP;
-use crate::base::yaml::{NodeId, Tree};
+use cpcap_base::model::object::GROUP;
+use cpcap_base::yaml::{NodeId, Tree};
+
+use crate::embedded::string_field;
+use crate::landscape::{DecodedObject, ParsedFile};
 
 const CREATED_BY: &str = "gardener.cloud/created-by";
 const NAMESPACE_PREFIX: &str = "garden-";
 
 /// Who is responsible for a Shoot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Ownership {
+pub struct Ownership {
     /// The name of the Project. If that is not in the input, it is derived from the namespace.
     pub project: String,
     /// The Project's `spec.owner`.
@@ -23,11 +24,11 @@ pub(crate) struct Ownership {
 
 /// The Projects in the input, by namespace.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Projects(HashMap<String, Ownership>);
+pub struct Projects(HashMap<String, Ownership>);
 
 impl Projects {
     /// Of several Projects with the same namespace, the first one counts.
-    pub(crate) fn new<'f>(files: impl IntoIterator<Item = &'f ParsedFile<'f>>) -> Self {
+    pub fn new<'f>(files: impl IntoIterator<Item = &'f ParsedFile<'f>>) -> Self {
         let mut projects = Self::default();
         for document in files.into_iter().flat_map(|file| &file.documents) {
             let tree = &document.tree;
@@ -64,7 +65,7 @@ impl Projects {
         });
     }
 
-    pub(crate) fn ownership(&self, shoot: &DecodedObject<'_>) -> Ownership {
+    pub fn ownership(&self, shoot: &DecodedObject<'_>) -> Ownership {
         let namespace = *shoot.object.meta.namespace;
         let project = self.0.get(namespace).cloned().unwrap_or_else(|| Ownership {
             project: namespace.trim_prefix(NAMESPACE_PREFIX).to_owned(),

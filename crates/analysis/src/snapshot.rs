@@ -3,27 +3,28 @@
 use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
-use crate::analysis::landscape::forms::{ShootForm, select_shoot_form};
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_base::config::{Preview, ProviderRules};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::pool::TextPool;
+use cpcap_base::source::Sources;
+use cpcap_gardener::merge::DroppedVersions;
+
+use crate::landscape::forms::{ShootForm, select_shoot_form};
+use crate::landscape::pairing::ObjectId;
+use crate::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::resolution::ambiguity::ProfileAmbiguities;
+use crate::resolution::effective_profile::{
     EffectiveProfile, MissingParent, ProfileObjects, first_unreadable_field,
 };
-use crate::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
-use crate::analysis::resolution::prepared::UnresolvedShoot;
-use crate::analysis::resolution::references::{ProfileIndex, has_shoots};
-use crate::analysis::resolution::shoot_profiles::{SharedProfile, ShootProfiles};
-use crate::analysis::uncertainty::Uncertainty;
-use crate::base::config::{Preview, ProviderRules};
-use crate::base::model::object::ObjectKind;
-use crate::base::pool::TextPool;
-use crate::base::source::Sources;
-use crate::gardener::merge::DroppedVersions;
+use crate::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
+use crate::resolution::prepared::UnresolvedShoot;
+use crate::resolution::references::{ProfileIndex, has_shoots};
+use crate::resolution::shoot_profiles::{SharedProfile, ShootProfiles};
+use crate::uncertainty::Uncertainty;
 
 /// The decoded objects of one revision. Owns the data that a [`Snapshot`] borrows.
 #[derive(Debug, Default)]
-pub(crate) struct Manifests<'t> {
+pub struct Manifests<'t> {
     /// The objects that the command operates on.
     pub input: Landscape<'t>,
     /// Additional objects that may reference the input or be referenced by it (`--with`).
@@ -34,13 +35,13 @@ pub(crate) struct Manifests<'t> {
 impl<'t> Manifests<'t> {
     /// Decodes the objects in parsed files.
     #[must_use]
-    pub(crate) fn new(input: &'t [ParsedFile<'t>], context: &'t [ParsedFile<'t>]) -> Self {
+    pub fn new(input: &'t [ParsedFile<'t>], context: &'t [ParsedFile<'t>]) -> Self {
         Self::with_preview(input, context, Preview::default())
     }
 
     /// Decodes the objects in parsed files, including the fields of enabled preview features.
     #[must_use]
-    pub(crate) fn with_preview(
+    pub fn with_preview(
         input: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         context: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         preview: Preview,
@@ -54,18 +55,14 @@ impl<'t> Manifests<'t> {
 
     /// Chooses the form that stands for a Shoot which is stored and has a manifest.
     #[must_use]
-    pub(crate) fn with_shoot_form(mut self, form: ShootForm) -> Self {
+    pub fn with_shoot_form(mut self, form: ShootForm) -> Self {
         select_shoot_form(form, &mut self.input, &mut self.context);
         self
     }
 
     /// Indexes the objects for reference lookups.
     #[must_use]
-    pub(crate) fn snapshot<'a>(
-        &'a self,
-        sources: &'a Sources,
-        rules: &ProviderRules,
-    ) -> Snapshot<'a> {
+    pub fn snapshot<'a>(&'a self, sources: &'a Sources, rules: &ProviderRules) -> Snapshot<'a> {
         Snapshot {
             preview: self.preview,
             ..Snapshot::new(&self.input, &self.context, sources, rules)
@@ -76,7 +73,7 @@ impl<'t> Manifests<'t> {
 /// Resolves references among the objects of one revision. Parents and merged profiles are computed
 /// once, on first use.
 #[derive(Debug)]
-pub(crate) struct Snapshot<'a> {
+pub struct Snapshot<'a> {
     /// The objects that the command operates on.
     pub input: &'a Landscape<'a>,
     /// Additional objects that may reference the input or be referenced by it.
@@ -84,7 +81,7 @@ pub(crate) struct Snapshot<'a> {
     /// The source files of both.
     pub sources: &'a Sources,
     rules: ProviderRules,
-    pub(crate) preview: Preview,
+    pub preview: Preview,
     objects: Vec<&'a DecodedObject<'a>>,
     index: ProfileIndex<'a>,
     parents: OnceLock<ParentIndex<'a>>,
@@ -92,17 +89,17 @@ pub(crate) struct Snapshot<'a> {
     /// Effective profiles, by the ID of their object.
     effective: HashMap<ObjectId<'a>, OnceLock<Option<SharedProfile<'a>>>>,
     /// What the API server drops from the NamespacedCloudProfiles that a change adds or edits.
-    pub(crate) dropped: HashMap<ObjectId<'a>, DroppedVersions>,
+    pub dropped: HashMap<ObjectId<'a>, DroppedVersions>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
     pub(super) partly_readable: OnceLock<Vec<&'a DecodedObject<'a>>>,
     /// The text of the results that outlive a merged profile.
-    pub(crate) text: TextPool,
+    pub text: TextPool,
 }
 
 impl<'a> Snapshot<'a> {
     /// Indexes objects that are already decoded. Two revisions can share one `context`.
     #[must_use]
-    pub(crate) fn new(
+    pub fn new(
         input: &'a Landscape<'a>,
         context: &'a Landscape<'a>,
         sources: &'a Sources,
@@ -130,42 +127,39 @@ impl<'a> Snapshot<'a> {
 
     /// Enables preview features. Call it before the first lookup.
     #[must_use]
-    pub(crate) fn with_preview(self, preview: Preview) -> Self {
+    pub fn with_preview(self, preview: Preview) -> Self {
         Self { preview, ..self }
     }
 
     /// All objects: the input, then the context.
-    pub(crate) fn objects(&self) -> &[&'a DecodedObject<'a>] {
+    pub fn objects(&self) -> &[&'a DecodedObject<'a>] {
         &self.objects
     }
 
     /// The second form of each object that is stored and has a manifest.
-    pub(crate) fn other_forms(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> + use<'a> {
+    pub fn other_forms(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> + use<'a> {
         let input = self.input;
         let context = self.context;
         input.other_forms().iter().chain(context.other_forms())
     }
 
     /// The profiles by name. Lookups return positions in [`Self::objects`].
-    pub(crate) fn index(&self) -> &ProfileIndex<'a> {
+    pub fn index(&self) -> &ProfileIndex<'a> {
         &self.index
     }
 
     /// The CloudProfiles that are the parent of a NamespacedCloudProfile.
-    pub(crate) fn parents(&self) -> &ParentIndex<'a> {
+    pub fn parents(&self) -> &ParentIndex<'a> {
         self.parents.get_or_init(|| ParentIndex::new(self.input, self.context, &self.rules))
     }
 
     /// The references that match several different profiles.
-    pub(crate) fn ties(&self) -> &ProfileAmbiguities<'a> {
+    pub fn ties(&self) -> &ProfileAmbiguities<'a> {
         self.ties.get_or_init(|| ProfileAmbiguities::from_index(&self.objects, &self.index))
     }
 
     /// The effective profiles of `shoots`, except for those that need a merge.
-    pub(crate) fn resolve_without_merging(
-        &self,
-        shoots: &[&'a DecodedObject<'a>],
-    ) -> ShootProfiles<'a> {
+    pub fn resolve_without_merging(&self, shoots: &[&'a DecodedObject<'a>]) -> ShootProfiles<'a> {
         let effective = |profile| match self.nearest_profile(profile)? {
             Ok(ProfileObjects { parent: Some(_), .. }) => None,
             _ => self.effective(profile).cloned(),
@@ -174,13 +168,13 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The profile of each Shoot in the input that has one.
-    pub(crate) fn list_shoot_profiles(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+    pub fn list_shoot_profiles(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         let shoots = self.input.items.iter().filter(|item| item.object.kind == ObjectKind::Shoot);
         shoots.filter_map(|shoot| Some(self.objects[self.index.referred_by(shoot)?]))
     }
 
     /// The nearest profiles that match an object's reference. Several can be equally near.
-    pub(crate) fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
+    pub fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
         self.index
             .all_nearest(object)
             .into_iter()
@@ -189,7 +183,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Lists an object, its profile and the parent of that, outermost first.
-    pub(crate) fn list_lineage(&self, item: &'a DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
+    pub fn list_lineage(&self, item: &'a DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
         let mut lineage = vec![item];
         while lineage[0].object.kind != ObjectKind::CloudProfile
             && let Some(profile) = self.candidates(lineage[0]).first()
@@ -204,7 +198,7 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if the profile or its parent is missing or ambiguous.
-    pub(crate) fn profile_for(
+    pub fn profile_for(
         &self,
         object: &'a DecodedObject<'a>,
     ) -> Result<&EffectiveProfile<'a>, Uncertainty<'_>> {
@@ -213,7 +207,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Like [`Self::profile_for`], without merging.
-    pub(crate) fn locate_profile(
+    pub fn locate_profile(
         &self,
         object: &'a DecodedObject<'a>,
     ) -> Result<ProfileObjects<'a>, Uncertainty<'_>> {
@@ -223,7 +217,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Like [`Self::locate_profile`], for a Shoot that has to be readable.
-    pub(crate) fn locate_shoot_profile(
+    pub fn locate_shoot_profile(
         &self,
         shoot: &'a DecodedObject<'a>,
     ) -> Result<ProfileObjects<'a>, UnresolvedShoot<'_>> {
@@ -238,7 +232,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The profile that an object is or references, with its parent. Ignores ambiguity.
-    pub(crate) fn nearest_profile(
+    pub fn nearest_profile(
         &self,
         object: &'a DecodedObject<'a>,
     ) -> Option<Result<ProfileObjects<'a>, MissingParent<'a>>> {
@@ -257,7 +251,7 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if the parent is missing or ambiguous.
-    pub(crate) fn parent_of(
+    pub fn parent_of(
         &self,
         child: &'a DecodedObject<'a>,
     ) -> Result<&ParentProfile<'a>, Uncertainty<'_>> {
@@ -272,10 +266,7 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if several equally near profiles match and their specs differ.
-    pub(crate) fn require_unambiguous(
-        &self,
-        object: &DecodedObject<'_>,
-    ) -> Result<(), Uncertainty<'_>> {
+    pub fn require_unambiguous(&self, object: &DecodedObject<'_>) -> Result<(), Uncertainty<'_>> {
         match self.ties().for_user(object) {
             Some(tie) => Err(Uncertainty::AmbiguousProfile(tie)),
             None => Ok(()),
@@ -283,27 +274,24 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Whether the revision has any Shoot from the landscape of `profile`.
-    pub(crate) fn has_shoots(&self, profile: &DecodedObject<'_>) -> bool {
+    pub fn has_shoots(&self, profile: &DecodedObject<'_>) -> bool {
         has_shoots(profile, &self.objects, &self.index, self.sources)
     }
 
     /// The problems that leave it unclear which objects the input and the context contain.
-    pub(crate) fn input_problems(&self) -> Vec<Uncertainty<'static>> {
+    pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = self.input.input_problems();
         problems.append(&mut self.context.input_problems());
         problems
     }
 
     /// Returns an effective profile that lives as long as the snapshot.
-    pub(crate) fn keep_effective(
-        &self,
-        profile: &'a DecodedObject<'a>,
-    ) -> Option<&EffectiveProfile<'a>> {
+    pub fn keep_effective(&self, profile: &'a DecodedObject<'a>) -> Option<&EffectiveProfile<'a>> {
         Result::as_ref(self.effective(profile)?).ok()
     }
 
     /// Returns the effective profile. Only that of a CloudProfile is kept for the next call.
-    pub(crate) fn merge(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
+    pub fn merge(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
         let is_kept = profile.object.kind == ObjectKind::CloudProfile;
         let kept = is_kept.then(|| self.effective(profile).cloned());
         kept.flatten().or_else(|| self.compute_effective(profile))

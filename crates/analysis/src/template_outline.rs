@@ -14,21 +14,21 @@ const LOOKUP_FUNCTIONS: [&str; 3] = ["index", "get", "hasKey"];
 
 /// One `{{ … }}`.
 #[derive(Clone)]
-pub(crate) struct TemplateAction {
+pub struct TemplateAction {
     pub offset: usize,
     /// What it reads, such as `.Values.pools[].gpu`.
     pub values: Vec<String>,
 }
 
 /// The text that `if`, `else`, `with` or `range` guards.
-pub(crate) struct TemplateBranch {
+pub struct TemplateBranch {
     /// For an `else`, this includes the conditions before it.
     pub guard: TemplateAction,
     pub body: Range<usize>,
 }
 
 #[derive(Default)]
-pub(crate) struct TemplateOutline {
+pub struct TemplateOutline {
     pub actions: Vec<TemplateAction>,
     /// A branch precedes those inside it.
     pub branches: Vec<TemplateBranch>,
@@ -48,7 +48,7 @@ struct Scope<'t> {
 }
 
 impl TemplateOutline {
-    pub(crate) fn read(text: &str) -> Self {
+    pub fn read(text: &str) -> Self {
         let mut outline = Self::default();
         let mut scope = Scope::default();
         let mut blocks: Vec<OpenBlock> = Vec::new();

@@ -1,16 +1,16 @@
 //! The reasons why cpcap cannot determine an answer from its input.
 
-use crate::analysis::landscape::duplicates::DuplicateObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
-use crate::analysis::resolution::ambiguity::Tie;
-use crate::analysis::resolution::prepared::UnresolvedShoot;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Place;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Place;
+
+use crate::landscape::duplicates::DuplicateObjects;
+use crate::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
+use crate::resolution::ambiguity::Tie;
+use crate::resolution::prepared::UnresolvedShoot;
 
 /// Why an answer is unknown or may be incomplete.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
-pub(crate) enum Uncertainty<'a> {
+pub enum Uncertainty<'a> {
     /// A document cannot be parsed, so it may contain any object.
     UnreadableDocument(Place),
     /// Two manifests have no `---` between them, so kubectl reads only one.
@@ -39,7 +39,7 @@ pub(crate) enum Uncertainty<'a> {
 impl Uncertainty<'_> {
     /// Whether whole objects may be missing from the analysis.
     #[must_use]
-    pub(crate) fn hides_objects(&self) -> bool {
+    pub fn hides_objects(&self) -> bool {
         matches!(
             self,
             Self::UnreadableDocument(_) | Self::MissingSeparator { .. } | Self::UnknownKind(_)
@@ -48,7 +48,7 @@ impl Uncertainty<'_> {
 
     /// The location of the problem, or of the first object involved.
     #[must_use]
-    pub(crate) fn place(&self) -> Option<Place> {
+    pub fn place(&self) -> Option<Place> {
         match self {
             Self::UnreadableDocument(place)
             | Self::MissingSeparator { place, .. }
@@ -77,7 +77,8 @@ impl<'a> From<UnresolvedShoot<'a>> for Uncertainty<'a> {
 impl Landscape<'_> {
     /// The problems that leave it unclear which objects the files contain.
     #[must_use]
-    pub(crate) fn input_problems(&self) -> Vec<Uncertainty<'static>> {
+    #[doc(hidden)]
+    pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = Vec::new();
         for file in self.files() {
             problems.append(&mut file.syntax_problems());
@@ -101,7 +102,8 @@ impl Landscape<'_> {
 impl ParsedFile<'_> {
     /// The unparsable documents and missing separators in this file.
     #[must_use]
-    pub(crate) fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {
+    #[doc(hidden)]
+    pub fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = Vec::new();
         let place = |span| Place { file: self.file, span };
         for document in &self.documents {

@@ -2,19 +2,20 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::apply::object::MergedRequest;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::linter::lint;
-use crate::linter::lint::decisions::describes_request;
-pub use crate::linter::lint::decisions::is_rejection;
-use crate::linter::rules::provider::uncertain_rejection;
-use crate::linter::rules::{self, RuleRole};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::pairing::{KnownPairing, StoredObjects};
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint;
+use cpcap_linter::lint::decisions::describes_request;
+
+use crate::object::MergedRequest;
+pub use cpcap_linter::lint::decisions::is_rejection;
+use cpcap_linter::rules::provider::uncertain_rejection;
+use cpcap_linter::rules::{self, RuleRole};
 
 pub(super) fn find_rejection(findings: &[Finding]) -> Option<&Finding> {
     findings.iter().find(|finding| is_rejection(finding))

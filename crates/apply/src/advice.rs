@@ -2,19 +2,20 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::admission::is_rejection;
-use crate::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
-use crate::apply::passes::SimulatedObject;
-use crate::apply::request::merge_request;
-use crate::apply::slots::Slot;
-use crate::apply::steps::retain_edited;
-use crate::apply::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Label};
-use crate::base::model::object::ObjectKind;
-use crate::linter::base_findings::{ManifestState, find_in_base};
-use crate::linter::rules::change::{apply_order, circular_dependency, removed_in_use};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Label};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_linter::base_findings::{ManifestState, find_in_base};
+use cpcap_linter::rules::change::{apply_order, circular_dependency, removed_in_use};
+
+use crate::admission::is_rejection;
+use crate::object::{ApplyRequest, ObjectName, StoredObject, object_name};
+use crate::passes::SimulatedObject;
+use crate::request::merge_request;
+use crate::slots::Slot;
+use crate::steps::retain_edited;
+use crate::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
 
 /// Tries the rejected objects of one kind against `store`, without changing it.
 fn retry_rejected<'r, 'a>(

@@ -4,21 +4,22 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::admission::is_rejection;
-use crate::apply::object::ApplyRequest;
-use crate::apply::passes::SimulatedObject;
-use crate::apply::store::{ApplyStatus, Store};
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::gardener::apply::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::apply::{
     Populator, ShootVersions, StoredDependency, VersionField, assume_stored_values, field_at,
     is_exported,
 };
-use crate::linter::rules::change::{
+use cpcap_linter::rules::change::{
     assumed_default, populated_field, removed_in_use, scheduled_shoot, unknown_stored_state,
 };
+
+use crate::admission::is_rejection;
+use crate::object::ApplyRequest;
+use crate::passes::SimulatedObject;
+use crate::store::{ApplyStatus, Store};
 
 /// Completes the stored Shoots that only an old manifest describes, so that no update is rejected
 /// because of a guess. Returns the findings that replace such rejections, by object ID.

@@ -2,37 +2,35 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::kept::KeptFields;
-use crate::apply::object::{ApplyRequest, object_name};
-use crate::apply::passes::SimulatedObject;
-use crate::apply::simulation::{ObjectChange, Simulation};
-use crate::apply::store::{ApplyStatus, Store};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::source::FileId;
-use crate::gardener::apply::{ShootVersions, is_exported};
-use crate::linter::lint::Decision;
-use crate::linter::rules::change::removed_in_use;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::FileId;
+use cpcap_gardener::apply::{ShootVersions, is_exported};
+use cpcap_linter::lint::Decision;
+use cpcap_linter::rules::change::removed_in_use;
+
+use crate::kept::KeptFields;
+use crate::object::{ApplyRequest, object_name};
+use crate::passes::SimulatedObject;
+use crate::simulation::{ObjectChange, Simulation};
+use crate::store::{ApplyStatus, Store};
 
 /// Identifies a manifest without borrowing it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct ManifestId(FileId, usize, FieldPath);
+pub struct ManifestId(FileId, usize, FieldPath);
 
 impl ManifestId {
-    pub(crate) fn new(manifest: &DecodedObject<'_>) -> Self {
+    pub fn new(manifest: &DecodedObject<'_>) -> Self {
         let (file, document, item) = manifest.object_id();
         Self(file, document, item.clone())
     }
 }
 
-pub(crate) type Decisions = HashMap<ManifestId, Decision>;
+pub type Decisions = HashMap<ManifestId, Decision>;
 
 /// `changes` are those that were simulated.
-pub(crate) fn list_decisions<'a>(
-    simulation: &Simulation<'a>,
-    changes: &[ObjectChange<'a>],
-) -> Decisions {
+pub fn list_decisions<'a>(simulation: &Simulation<'a>, changes: &[ObjectChange<'a>]) -> Decisions {
     let results = &simulation.objects;
     let mut decisions = Decisions::new();
     let profiles: Vec<_> = results

@@ -3,26 +3,27 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::{
     SHOOT_RELEVANT_FIELDS, first_unreadable_field,
 };
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::uses::in_use::has_full_versions;
-use crate::apply::object::{MaterializedObjects, MergedRequest, StoredObject};
-use crate::apply::store::Store;
-use crate::base::config::Settings;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::Shoot;
-use crate::gardener::apply::{
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::uses::in_use::has_full_versions;
+use cpcap_base::config::Settings;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_gardener::apply::{
     FieldOverlay, add_profile_defaults, add_shoot_defaults, remove_dropped_versions,
 };
-use crate::gardener::merge::{DroppedVersions, PreviousState};
-use crate::gardener::shoot::unmanaged::{ImagePolicy, read_shoot};
-use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
+use cpcap_gardener::merge::{DroppedVersions, PreviousState};
+use cpcap_gardener::shoot::unmanaged::{ImagePolicy, read_shoot};
+use cpcap_gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
+
+use crate::object::{MaterializedObjects, MergedRequest, StoredObject};
+use crate::store::Store;
 
 impl<'a> Store<'a> {
     /// Defaults each request. Objects that `already_exist` keep their expired versions.

@@ -2,30 +2,31 @@
 
 use std::collections::HashMap;
 
-use super::admission::is_rejection;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::placeholders::has_placeholder;
-use crate::analysis::messages::quoted;
-use crate::analysis::uses::in_use::may_complete_to;
-use crate::apply::admission::find_rejection;
-use crate::apply::kept::KeptFields;
-use crate::apply::passes::SimulatedObject;
-use crate::apply::store::{ApplyStatus, Store};
-use crate::base::diagnostic::SideEffect;
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::version::Version;
-use crate::base::release::Behavior;
-use crate::base::source::Place;
-use crate::gardener::apply::controller_edits::list_controller_edits;
-use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
-use crate::linter::rules::change::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::placeholders::has_placeholder;
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::uses::in_use::may_complete_to;
+use cpcap_base::diagnostic::SideEffect;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::version::Version;
+use cpcap_base::release::Behavior;
+use cpcap_base::source::Place;
+use cpcap_gardener::apply::controller_edits::list_controller_edits;
+use cpcap_gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
+use cpcap_linter::rules::change::{
     drifted_fields, implicit_update, rejected_on_reapply, version_drift,
 };
 
+use super::admission::is_rejection;
+use crate::admission::find_rejection;
+use crate::kept::KeptFields;
+use crate::passes::SimulatedObject;
+use crate::store::{ApplyStatus, Store};
+
 /// The versions in manifests that have drifted, and how certain that is.
 #[derive(Debug, Default)]
-pub(crate) struct DriftedVersions(HashMap<(&'static str, Place), SideEffect>);
+pub struct DriftedVersions(HashMap<(&'static str, Place), SideEffect>);
 
 impl DriftedVersions {
     fn insert(
@@ -39,7 +40,7 @@ impl DriftedVersions {
     }
 
     /// Returns the drift that a finding of the simulation reports.
-    pub(crate) fn get(&self, finding: &Finding) -> Option<SideEffect> {
+    pub fn get(&self, finding: &Finding) -> Option<SideEffect> {
         self.0.get(&(finding.rule, finding.place)).copied()
     }
 }

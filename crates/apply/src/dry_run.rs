@@ -2,17 +2,18 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::admission::is_rejection;
-use crate::apply::object::{ApplyRequest, object_name};
-use crate::apply::passes::SimulatedObject;
-use crate::apply::slots::Slot;
-use crate::apply::steps::retain_edited;
-use crate::apply::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::finding::Origin;
-use crate::base::model::object::ObjectKind;
-use crate::linter::rules::change::{dry_run_order, rejected_on_reapply};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::finding::Origin;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_linter::rules::change::{dry_run_order, rejected_on_reapply};
+
+use crate::admission::is_rejection;
+use crate::object::{ApplyRequest, object_name};
+use crate::passes::SimulatedObject;
+use crate::slots::Slot;
+use crate::steps::retain_edited;
+use crate::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
 
 /// Dry-runs `requests`, which are sorted by kind. An object whose profile is among `pending`, and
 /// yet to be created, is rejected without a finding.

@@ -3,16 +3,17 @@
 use std::cell::OnceCell;
 use std::collections::HashMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::admission::is_rejection;
-use crate::apply::passes::SimulatedObject;
-use crate::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
-use crate::apply::store::Store;
-use crate::base::finding::Finding;
-use crate::linter::base_findings::{ManifestState, find_in_base};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Finding;
+use cpcap_linter::base_findings::{ManifestState, find_in_base};
+
+use crate::admission::is_rejection;
+use crate::passes::SimulatedObject;
+use crate::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
+use crate::store::Store;
 
 /// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
-pub(crate) fn simulate_over_base<'a>(
+pub fn simulate_over_base<'a>(
     mut store: Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],

@@ -1,19 +1,18 @@
 //! The fields of an existing object that its deployer leaves at their stored values.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::source::Sources;
+use cpcap_gardener::apply::{FieldOverlay, merge_key};
 use serde_json::Value as Json;
-
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::source::Sources;
-use crate::gardener::apply::{FieldOverlay, merge_key};
 
 /// The kept fields of one object, as parsed JSON pointers.
 #[derive(Debug, Default)]
-pub(crate) struct KeptFields(Vec<Vec<String>>);
+pub struct KeptFields(Vec<Vec<String>>);
 
 impl KeptFields {
-    pub(crate) fn new(pointers: &[String]) -> Self {
+    pub fn new(pointers: &[String]) -> Self {
         let parse = |pointer: &String| {
             let segments = pointer.strip_prefix('/')?.split('/');
             let unescape = |segment: &str| segment.replace("~1", "/").replace("~0", "~");
@@ -22,7 +21,7 @@ impl KeptFields {
         Self(pointers.iter().filter_map(parse).collect())
     }
 
-    pub(crate) fn for_object(manifest: &DecodedObject<'_>, sources: &Sources) -> Self {
+    pub fn for_object(manifest: &DecodedObject<'_>, sources: &Sources) -> Self {
         let found = manifest.membership(sources);
         let mut kept =
             found.map_or_else(Self::default, |found| Self::new(&found.member.kept_fields));
@@ -32,12 +31,12 @@ impl KeptFields {
         kept
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Whether `path` is a kept field, or is inside one.
-    pub(crate) fn contains(&self, path: &[PathStep]) -> bool {
+    pub fn contains(&self, path: &[PathStep]) -> bool {
         let matches = |(segment, step): (&String, &PathStep)| match step.position() {
             Some(index) => selects_item(segment, index),
             None => step.name() == Some(segment),
@@ -49,7 +48,7 @@ impl KeptFields {
 
     /// Makes `overlay` give the kept fields of `manifest` their `stored` values, and returns the
     /// paths at which the two differ.
-    pub(crate) fn restore(
+    pub fn restore(
         &self,
         overlay: &mut FieldOverlay,
         stored: Cursor<'_>,

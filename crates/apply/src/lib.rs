@@ -5,6 +5,8 @@
 //! store and applies the new one. Every command that reports on a change takes its rejections from
 //! there.
 
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
 mod admission;
 mod advice;
 mod assumptions;
@@ -31,18 +33,16 @@ mod uncompared;
 mod update;
 
 pub use admission::is_rejection;
-pub(crate) use decisions::{Decisions, ManifestId, list_decisions};
-pub(crate) use drift::DriftedVersions;
-pub(crate) use existing::simulate_over_base;
-pub(crate) use kept::KeptFields;
-pub use object::ApplyRequest;
-pub(crate) use object::MaterializedObjects;
-pub(crate) use outdated::OutdatedExports;
+pub use decisions::{Decisions, ManifestId, list_decisions};
+pub use drift::DriftedVersions;
+pub use existing::simulate_over_base;
+pub use kept::KeptFields;
+pub use object::{ApplyRequest, MaterializedObjects};
+pub use outdated::OutdatedExports;
 pub use passes::SimulatedObject;
-pub(crate) use references::check_reference_order;
-pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
-pub(crate) use slots::DeploymentPath;
-pub(crate) use snapshot::StoredForms;
+pub use references::check_reference_order;
+pub use simulation::{ObjectChange, Simulation, simulate_changes};
+pub use slots::DeploymentPath;
+pub use snapshot::StoredForms;
 pub use store::{ApplyStatus, Store};
-pub(crate) use update::rejections_caused_by;
-pub(crate) use update::revise_findings;
+pub use update::{rejections_caused_by, revise_findings};

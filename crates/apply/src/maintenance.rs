@@ -2,21 +2,22 @@
 
 use std::sync::Arc;
 
-use crate::analysis::Snapshot;
-use crate::analysis::forecast::{ForecastSubject, Forecaster};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::apply::defaulting::find_readable_profile;
-use crate::apply::object::{MaterializedObjects, MergedRequest};
-use crate::apply::store::{BATCH_SIZE, Store};
-use crate::base::config::Settings;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::Shoot;
-use crate::base::pool::TextPool;
-use crate::gardener::apply::{ShootVersions, VersionField};
-use crate::gardener::maintenance::Maintenance;
-use crate::gardener::shoot::validation::plan_cleanup;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::forecast::{ForecastSubject, Forecaster};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::config::Settings;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::pool::TextPool;
+use cpcap_gardener::apply::{ShootVersions, VersionField};
+use cpcap_gardener::maintenance::Maintenance;
+use cpcap_gardener::shoot::validation::plan_cleanup;
+
+use crate::defaulting::find_readable_profile;
+use crate::object::{MaterializedObjects, MergedRequest};
+use crate::store::{BATCH_SIZE, Store};
 
 /// A version field, and the version to which maintenance updates it.
 pub(super) type VersionUpdate<'t> = (VersionField<'t>, &'t str);

@@ -3,13 +3,13 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::FileId;
-use crate::base::yaml::YamlDocument;
-use crate::gardener::apply::{FieldOverlay, ShootVersions};
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::YamlDocument;
+use cpcap_gardener::apply::{FieldOverlay, ShootVersions};
 
 /// A manifest to apply.
 #[derive(Clone, Copy, Debug)]
@@ -150,11 +150,11 @@ impl ObjectContent<'_> {
 
 /// The content of several stored objects.
 #[derive(Debug, Default)]
-pub(crate) struct MaterializedObjects<'a>(pub(super) Vec<ObjectContent<'a>>);
+pub struct MaterializedObjects<'a>(pub(super) Vec<ObjectContent<'a>>);
 
 impl MaterializedObjects<'_> {
     /// Decodes the objects, in order.
-    pub(crate) fn landscape(&self) -> Landscape<'_> {
+    pub fn landscape(&self) -> Landscape<'_> {
         Landscape::from_objects(self.0.iter().map(|content| content.item()))
     }
 }

@@ -3,17 +3,18 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::messages::describe_object;
-use crate::apply::admission::find_rejection;
-use crate::apply::dry_run::{dry_run_all, split_change};
-use crate::apply::object::ApplyRequest;
-use crate::apply::passes::SimulatedObject;
-use crate::apply::slots::Slot;
-use crate::apply::store::{ApplyStatus, SimulatedResponse, Store};
-use crate::base::deployment::ApplyMode;
-use crate::base::sort::StableSort as _;
-use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
-use crate::linter::rules::change::{apply_order, dry_run_order};
+use cpcap_analysis::messages::describe_object;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::units::{ApplyUnit, RevisionUnits, UnitId};
+use cpcap_linter::rules::change::{apply_order, dry_run_order};
+
+use crate::admission::find_rejection;
+use crate::dry_run::{dry_run_all, split_change};
+use crate::object::ApplyRequest;
+use crate::passes::SimulatedObject;
+use crate::slots::Slot;
+use crate::store::{ApplyStatus, SimulatedResponse, Store};
 
 /// A changed object that has not been applied yet.
 #[derive(Clone, Copy)]

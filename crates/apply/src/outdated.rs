@@ -11,24 +11,25 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::admission::is_rejection;
-use crate::apply::kept::KeptFields;
-use crate::apply::object::{MergedRequest, StoredObject, object_name};
-use crate::apply::simulation::ObjectChange;
-use crate::apply::store::{BATCH_SIZE, Store};
-use crate::base::deployment::ApplyMode;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Sources;
-use crate::base::yaml::{self, YamlDocument};
-use crate::gardener::apply::controller_edits::list_controller_edits;
-use crate::gardener::apply::{LAST_APPLIED, ObjectForms, PendingEdits, find_pending_edits};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml::{self, YamlDocument};
+use cpcap_gardener::apply::controller_edits::list_controller_edits;
+use cpcap_gardener::apply::{LAST_APPLIED, ObjectForms, PendingEdits, find_pending_edits};
+
+use crate::admission::is_rejection;
+use crate::kept::KeptFields;
+use crate::object::{MergedRequest, StoredObject, object_name};
+use crate::simulation::ObjectChange;
+use crate::store::{BATCH_SIZE, Store};
 
 /// The exported objects that lack edits of the base.
 #[derive(Debug, Default)]
-pub(crate) struct OutdatedExports<'t> {
+pub struct OutdatedExports<'t> {
     /// The content after deploying the base, by position among the exports.
     contents: HashMap<usize, YamlDocument<'t>>,
     /// The positions of the exports that lack a version or list entry, or still have one.
@@ -42,7 +43,7 @@ pub(crate) struct OutdatedExports<'t> {
 
 impl<'t> OutdatedExports<'t> {
     /// `store` is empty. An edit that it would reject has not been deployed.
-    pub(crate) fn new(
+    pub fn new(
         store: Store<'_>,
         changes: &[ObjectChange<'_>],
         exports: &[DecodedObject<'t>],
@@ -94,7 +95,7 @@ impl<'t> OutdatedExports<'t> {
     }
 
     /// The exports as they are once the base is deployed.
-    pub(crate) fn update<'s>(&'s self, exports: &[DecodedObject<'s>]) -> Vec<DecodedObject<'s>> {
+    pub fn update<'s>(&'s self, exports: &[DecodedObject<'s>]) -> Vec<DecodedObject<'s>> {
         let exports = exports.iter().enumerate();
         exports
             .map(|(position, export)| {

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
-use crate::apply::admission::is_rejection;
-use crate::apply::object::{ApplyRequest, object_name};
-use crate::apply::store::{ApplyStatus, Store};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::admission::is_rejection;
+use crate::object::{ApplyRequest, object_name};
+use crate::store::{ApplyStatus, Store};
 
 /// The final result for one manifest of a revision.
 #[derive(Clone, Debug)]

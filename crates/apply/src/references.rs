@@ -2,23 +2,21 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::InputObject;
-use crate::analysis::neighbors::references::{ReferenceTarget, find_referenced_kind, list_targets};
-use crate::apply::slots::Slot;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::source::Sources;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::{apply_order, dry_run_order};
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_analysis::neighbors::references::{ReferenceTarget, find_referenced_kind, list_targets};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::source::Sources;
+use cpcap_linter::rules::FindingBuilder;
+use cpcap_linter::rules::change::{apply_order, dry_run_order};
+
+use crate::slots::Slot;
 
 /// Reports each Shoot or binding that is rejected for that reason. With `has_server_dry_run`, the
 /// API server tells whether Flux's dry run fails.
-pub(crate) fn check_reference_order(
-    neighbors: &Neighbors<'_>,
-    has_server_dry_run: bool,
-) -> Vec<Finding> {
+pub fn check_reference_order(neighbors: &Neighbors<'_>, has_server_dry_run: bool) -> Vec<Finding> {
     let sources = neighbors.sources;
     let mut findings = Vec::new();
     for (target, object) in list_first_references(neighbors) {

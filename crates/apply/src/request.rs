@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::object::{ApplyRequest, MergedRequest, StoredObject};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::yaml;
-use crate::gardener::apply::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::yaml;
+use cpcap_gardener::apply::{
     FieldOverlay, LAST_APPLIED, POPULATED_FIELDS, Populator, ShootVersions, StoredDependency,
     VersionField, field_at, is_exported, retained_fields,
 };
-use crate::linter::rules::change::unknown_stored_state::report_dependency;
-use crate::linter::rules::change::{assumed_default, field_conflict, populated_field};
+use cpcap_linter::rules::change::unknown_stored_state::report_dependency;
+use cpcap_linter::rules::change::{assumed_default, field_conflict, populated_field};
+
+use crate::object::{ApplyRequest, MergedRequest, StoredObject};
 
 /// Merges a manifest into the stored object. Also returns the field ownership conflicts.
 pub(super) fn merge_request<'a>(

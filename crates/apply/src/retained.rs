@@ -3,24 +3,24 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{join_with_and, quoted};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Label};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::secrets::{ManifestValue, ValueContext};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Place;
+use cpcap_gardener::apply::merge_key;
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{join_with_and, quoted};
-use crate::apply::admission::is_rejection;
-use crate::apply::object::{MergedRequest, StoredObject};
-use crate::apply::passes::SimulatedObject;
-use crate::apply::request::merge_request;
-use crate::apply::store::{BATCH_SIZE, Store};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Label};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::secrets::{ManifestValue, ValueContext};
-use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
-use crate::gardener::apply::merge_key;
+use crate::admission::is_rejection;
+use crate::object::{MergedRequest, StoredObject};
+use crate::passes::SimulatedObject;
+use crate::request::merge_request;
+use crate::store::{BATCH_SIZE, Store};
 
 /// The most fields of one list entry that are tried. Each attempt validates the whole object.
 const MAX_ATTEMPTS: usize = 4;

@@ -3,24 +3,23 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::assumptions::{self, AppliedRevision};
-use crate::apply::object::{
-    ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
-};
-use crate::apply::passes::SimulatedObject;
-use crate::apply::request::foreign_fields;
-use crate::apply::store::{ApplyStatus, BATCH_SIZE, Store};
-use crate::apply::{advice, drift, dry_run, order, retained};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
-use crate::linter::rules::change::unknown_stored_state;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_gardener::apply::{ShootVersions, has_unresolved_versions};
+use cpcap_linter::rules::change::unknown_stored_state;
+
+use crate::assumptions::{self, AppliedRevision};
+use crate::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name};
+use crate::passes::SimulatedObject;
+use crate::request::foreign_fields;
+use crate::store::{ApplyStatus, BATCH_SIZE, Store};
+use crate::{advice, drift, dry_run, order, retained};
 
 /// The manifests of one object in two revisions.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ObjectChange<'a> {
+pub struct ObjectChange<'a> {
     pub old: Option<&'a DecodedObject<'a>>,
     pub new: Option<&'a DecodedObject<'a>>,
     /// Whether the manifest was added, removed or edited.
@@ -31,7 +30,7 @@ pub(crate) struct ObjectChange<'a> {
 
 impl<'a> ObjectChange<'a> {
     /// An object that exists, and is the same in both revisions.
-    pub(crate) fn context(item: &'a DecodedObject<'a>) -> Self {
+    pub fn context(item: &'a DecodedObject<'a>) -> Self {
         Self { old: Some(item), new: Some(item), is_changed: false, is_selected: false }
     }
 
@@ -42,7 +41,7 @@ impl<'a> ObjectChange<'a> {
 
 /// The result of applying a change. Object IDs are indexes into the list of changes.
 #[derive(Debug)]
-pub(crate) struct Simulation<'a> {
+pub struct Simulation<'a> {
     /// The results that the user asked about.
     pub objects: Vec<SimulatedObject<'a>>,
     /// Findings about the change as a whole.
@@ -60,12 +59,12 @@ pub(crate) struct Simulation<'a> {
 
 impl<'a> Simulation<'a> {
     /// The export that supplied the stored state of an object.
-    pub(crate) fn export(&self, id: usize) -> Option<&'a DecodedObject<'a>> {
+    pub fn export(&self, id: usize) -> Option<&'a DecodedObject<'a>> {
         self.before.export(id)
     }
 
     /// The given objects as they were stored before the change.
-    pub(crate) fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+    pub fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let load = |request: &ApplyRequest<'a>| {
             let mut object = self.before.get(request.id)?.clone();
             if let Some(manifest) = object.last_applied {
@@ -78,7 +77,7 @@ impl<'a> Simulation<'a> {
 
     /// The given manifests, merged into their stored objects. A Shoot that has drifted from an
     /// untouched manifest keeps the versions that it runs.
-    pub(crate) fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+    pub fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let merge = |request: &ApplyRequest<'a>| {
             let stored = self.before.get(request.id);
             let (merged, _) = self.before.merge(*request);
@@ -122,7 +121,7 @@ fn with_stored_versions<'a>(
 
 /// Applies `changes` to an empty `store`. `exports` override the state that the old manifests imply.
 /// `is_incomplete` says whether unreadable input may contain further objects.
-pub(crate) fn simulate_changes<'a>(
+pub fn simulate_changes<'a>(
     mut store: Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],

@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::base::source::units::{ApplyUnit, Membership, UnitId};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::{ApplyMode, OwnedObjectKey};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_base::source::units::{ApplyUnit, Membership, UnitId};
 
 /// Where an object is in the order of a deployment.
 #[derive(Clone, Copy)]
@@ -41,14 +41,14 @@ impl<'a> Slot<'a> {
 }
 
 /// Tells which rejected objects keep a change from being deployed.
-pub(crate) struct DeploymentPath<'a> {
+pub struct DeploymentPath<'a> {
     sources: &'a Sources,
     /// For each unit, the last wave that has to succeed.
     last_waves: HashMap<Option<&'a UnitId>, i64>,
 }
 
 impl<'a> DeploymentPath<'a> {
-    pub(crate) fn new(changed: &[&DecodedObject<'_>], sources: &'a Sources) -> Self {
+    pub fn new(changed: &[&DecodedObject<'_>], sources: &'a Sources) -> Self {
         let mut last_waves = HashMap::new();
         let mut seen = HashSet::new();
         let mut require = |id, wave: i64| {
@@ -72,7 +72,7 @@ impl<'a> DeploymentPath<'a> {
     }
 
     /// Whether the object of a `rejection` has to be applied before a changed one is.
-    pub(crate) fn includes(&self, rejection: &Finding) -> bool {
+    pub fn includes(&self, rejection: &Finding) -> bool {
         let subject = &rejection.subject;
         let kind = ObjectKind::from_name(subject.kind());
         let namespace = if kind.is_some_and(ObjectKind::namespaced) {

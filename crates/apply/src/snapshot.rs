@@ -1,23 +1,24 @@
 //! Applies the manifests of a snapshot to their stored objects, for `resolve` and `report`.
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::apply::object::MaterializedObjects;
-use crate::apply::update::{replace_rejections, simulate_update};
-use crate::base::config::{Operation, Settings};
-use crate::base::model::object::ObjectKind;
-use crate::linter::lint::{LintOutcome, LintedUpdate, lint_snapshot};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::pairing::StoredObjects;
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_linter::lint::{LintOutcome, LintedUpdate, lint_snapshot};
+
+use crate::object::MaterializedObjects;
+use crate::update::{replace_rejections, simulate_update};
 
 /// The stored objects that have a manifest in a snapshot.
-pub(crate) struct StoredForms<'a> {
+pub struct StoredForms<'a> {
     objects: Vec<DecodedObject<'a>>,
     /// Empty, because a snapshot has no old revision.
     pairs: StoredObjects<'a>,
 }
 
 /// The result of applying the input of a snapshot.
-pub(crate) struct AppliedSnapshot<'a> {
+pub struct AppliedSnapshot<'a> {
     /// The findings of `lint`, with the API server's rejections of the updates.
     pub outcome: LintOutcome,
     /// The Shoots that the manifests of stored Shoots ask for, even if they are rejected.
@@ -26,7 +27,7 @@ pub(crate) struct AppliedSnapshot<'a> {
 
 impl<'a> StoredForms<'a> {
     /// There are none if the settings simulate a create.
-    pub(crate) fn new(snapshot: &Snapshot<'a>, settings: &Settings) -> Self {
+    pub fn new(snapshot: &Snapshot<'a>, settings: &Settings) -> Self {
         let forms = snapshot.other_forms().filter(|form| {
             settings.operation == Operation::Update && form.is_stored_state(snapshot.sources)
         });
@@ -37,7 +38,7 @@ impl<'a> StoredForms<'a> {
     }
 
     /// Lints the input of `snapshot`, and applies its manifests.
-    pub(crate) fn apply<'s>(
+    pub fn apply<'s>(
         &'s self,
         snapshot: &Snapshot<'a>,
         settings: &'s Settings,

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use crate::apply::object::ApplyRequest;
+use crate::object::ApplyRequest;
 
 /// Leaves out the manifests that are applied only because they differ from their stored object.
 /// A step of such manifests stays if the `edited` objects alone need no order.

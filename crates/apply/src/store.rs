@@ -3,23 +3,23 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_analysis::resolution::references::refers_to_profile;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Origin};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_gardener::apply::ShootVersions;
+use cpcap_linter::rules::change::{exported_metadata, repeated_merge_key};
+use cpcap_linter::rules::size::client_side_apply;
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::analysis::resolution::references::refers_to_profile;
-use crate::apply::admission::{admit_requests, is_rejection};
-use crate::apply::kept::KeptFields;
-use crate::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
-use crate::apply::request::{merge_fields, merge_request};
-use crate::base::config::{Operation, Settings};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::gardener::apply::ShootVersions;
-use crate::linter::rules::change::{exported_metadata, repeated_merge_key};
-use crate::linter::rules::size::client_side_apply;
+use crate::admission::{admit_requests, is_rejection};
+use crate::kept::KeptFields;
+use crate::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
+use crate::request::{merge_fields, merge_request};
 
 /// The number of objects whose merged content is held in memory at a time.
 pub(super) const BATCH_SIZE: usize = 4096;
@@ -82,7 +82,7 @@ impl<'a> Store<'a> {
     }
 
     /// Lets admission see the Projects in `landscapes`.
-    pub(crate) fn with_projects(mut self, landscapes: &[&'a Landscape<'a>]) -> Self {
+    pub fn with_projects(mut self, landscapes: &[&'a Landscape<'a>]) -> Self {
         self.projects = Arc::new(ProjectFacts::new(landscapes));
         self
     }

@@ -3,12 +3,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::namesakes::find_unmatched_shoots;
-use crate::base::finding::Finding;
-use crate::base::source::{GapEffect, Sources};
-use crate::linter::lint::LintedUpdate;
-use crate::linter::rules::change::version_drift::{self, UncomparedReason};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::namesakes::find_unmatched_shoots;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{GapEffect, Sources};
+use cpcap_linter::lint::LintedUpdate;
+use cpcap_linter::rules::change::version_drift::{self, UncomparedReason};
 
 pub(super) fn report_uncompared_shoots(
     update: &LintedUpdate<'_>,

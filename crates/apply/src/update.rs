@@ -2,25 +2,26 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::apply::admission::is_rejection;
-use crate::apply::object::object_name;
-use crate::apply::simulation::{ObjectChange, Simulation, simulate_changes};
-use crate::apply::store::{ApplyStatus, Store};
-use crate::apply::uncompared::report_uncompared_shoots;
-use crate::base::config::{Operation, Settings};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{self, LintRequest, LintedUpdate};
-use crate::linter::rules::change::version_drift;
-use crate::linter::rules::size::client_side_apply;
-use crate::linter::rules::{self, RuleCheck};
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_linter::lint::{self, LintRequest, LintedUpdate};
+use cpcap_linter::rules::change::version_drift;
+use cpcap_linter::rules::size::client_side_apply;
+use cpcap_linter::rules::{self, RuleCheck};
+
+use crate::admission::is_rejection;
+use crate::object::object_name;
+use crate::simulation::{ObjectChange, Simulation, simulate_changes};
+use crate::store::{ApplyStatus, Store};
+use crate::uncompared::report_uncompared_shoots;
 
 /// Replaces the rejections of a lint run with those of applying its input to the stored objects, if
 /// there are any.
-pub(crate) fn revise_findings(
+pub fn revise_findings(
     request: LintRequest<'_>,
     update: &LintedUpdate<'_>,
     findings: &mut Vec<Finding>,
@@ -41,7 +42,7 @@ pub(crate) fn revise_findings(
 ///
 /// `files` are all files before the edit, and `is_replaced` selects those that `edited` replaces.
 #[must_use]
-pub(crate) fn rejections_caused_by(
+pub fn rejections_caused_by(
     sources: &Sources,
     files: &[ParsedFile<'_>],
     edited: &[&ParsedFile<'_>],

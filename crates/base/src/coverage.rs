@@ -5,7 +5,7 @@ use serde::Serialize;
 
 /// The name of a finding that has no rule, and the gap that it stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct GapCode {
+pub struct GapCode {
     pub name: &'static str,
     /// With a gap, even a note rules out a green verdict.
     pub gap: Option<CoverageGap>,
@@ -15,7 +15,7 @@ pub(crate) struct GapCode {
 
 /// What a file is that belongs to no landscape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Unlisted {
+pub enum Unlisted {
     Manifest,
     /// Part of a chart or a kustomization.
     Source,
@@ -27,46 +27,41 @@ impl GapCode {
     }
 
     /// Declares a code that affects the verdict only if its finding leaves the result unknown.
-    pub(crate) const fn remark(name: &'static str) -> Self {
+    pub const fn remark(name: &'static str) -> Self {
         Self { name, gap: None, unlisted: None }
     }
 }
 
 /// The code of a finding about a file that was not rendered.
-pub(crate) const UNRENDERED: GapCode = GapCode::remark("input/not-rendered");
+pub const UNRENDERED: GapCode = GapCode::remark("input/not-rendered");
 /// The same for a manifest that no landscape lists.
-pub(crate) const UNLISTED_MANIFEST: GapCode =
-    GapCode { unlisted: Some(Unlisted::Manifest), ..UNRENDERED };
+pub const UNLISTED_MANIFEST: GapCode = GapCode { unlisted: Some(Unlisted::Manifest), ..UNRENDERED };
 /// The same for a chart or a kustomization.
-pub(crate) const UNLISTED_SOURCE: GapCode =
-    GapCode { unlisted: Some(Unlisted::Source), ..UNRENDERED };
+pub const UNLISTED_SOURCE: GapCode = GapCode { unlisted: Some(Unlisted::Source), ..UNRENDERED };
 /// The code of a finding about edited lines that reach no rendered object.
-pub(crate) const UNRENDERED_EDIT: GapCode =
+pub const UNRENDERED_EDIT: GapCode =
     GapCode::new("input/unrendered-edit", CoverageGap::UnrenderedEdit);
 /// The same for a file whose other edits do, or may, change an object.
-pub(crate) const PARTLY_RENDERED_EDIT: GapCode =
+pub const PARTLY_RENDERED_EDIT: GapCode =
     GapCode::new(UNRENDERED_EDIT.name, CoverageGap::PartlyRenderedEdit);
 /// The code of a note about a landscape without Gardener objects.
-pub(crate) const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");
+pub const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");
 /// The same if no landscape has any.
-pub(crate) const NO_OBJECTS: GapCode = GapCode::new(EMPTY_LANDSCAPE.name, CoverageGap::NoObjects);
+pub const NO_OBJECTS: GapCode = GapCode::new(EMPTY_LANDSCAPE.name, CoverageGap::NoObjects);
 /// The code of a note about commits that only the target branch has.
-pub(crate) const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
+pub const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
 /// The same if those commits and the change both edit a Gardener object.
-pub(crate) const TARGET_CHANGED: GapCode =
-    GapCode::new(TARGET_MOVED.name, CoverageGap::ChangedTarget);
+pub const TARGET_CHANGED: GapCode = GapCode::new(TARGET_MOVED.name, CoverageGap::ChangedTarget);
 /// The code of a note about a target branch that was not fetched.
-pub(crate) const TARGET_MISSING: GapCode = GapCode::remark("check/target-missing");
+pub const TARGET_MISSING: GapCode = GapCode::remark("check/target-missing");
 /// The same if the change edits a Gardener object.
-pub(crate) const TARGET_NEEDED: GapCode =
-    GapCode::new(TARGET_MISSING.name, CoverageGap::MissingTarget);
+pub const TARGET_NEEDED: GapCode = GapCode::new(TARGET_MISSING.name, CoverageGap::MissingTarget);
 /// The code of a finding about a changed file that a template may read, which cpcap cannot evaluate.
-pub(crate) const UNTRACED_EDIT: GapCode =
-    GapCode::new("input/untraced-edit", CoverageGap::UntracedEdit);
+pub const UNTRACED_EDIT: GapCode = GapCode::new("input/untraced-edit", CoverageGap::UntracedEdit);
 /// The code of a finding about a changed file that cannot be read or parsed.
-pub(crate) const UNREAD_EDIT: GapCode = GapCode::new("input/unread-edit", CoverageGap::UnreadFile);
+pub const UNREAD_EDIT: GapCode = GapCode::new("input/unread-edit", CoverageGap::UnreadFile);
 /// The code of a finding about a submodule that is not at its recorded commit.
-pub(crate) const SUBMODULE_DIFFERS: GapCode =
+pub const SUBMODULE_DIFFERS: GapCode =
     GapCode::new("input/submodule-differs", CoverageGap::DisplacedSubmodule);
 /// The code of a finding about a template that reads the state of the cluster or of its release.
 pub(crate) const RELEASE_STATE: GapCode =
@@ -74,46 +69,43 @@ pub(crate) const RELEASE_STATE: GapCode =
 /// The code of a finding about a Gardener object that is a Helm hook.
 pub(crate) const HELM_HOOK: GapCode = GapCode::new("input/helm-hook", CoverageGap::HelmHook);
 /// The code of a finding about a chart that `helm dependency build` may not complete.
-pub(crate) const DEPENDENCY_BUILD: GapCode =
+pub const DEPENDENCY_BUILD: GapCode =
     GapCode::new("input/dependency-build", CoverageGap::DependencyBuild);
 /// The same for a lock file that Helm could not be asked about.
-pub(crate) const UNVERIFIED_LOCK: GapCode =
+pub const UNVERIFIED_LOCK: GapCode =
     GapCode::new(DEPENDENCY_BUILD.name, CoverageGap::UnverifiedLock);
 /// The code of a finding about a values schema that Helm was not allowed to enforce.
-pub(crate) const SKIPPED_SCHEMA: GapCode =
+pub const SKIPPED_SCHEMA: GapCode =
     GapCode::new("input/skipped-schema", CoverageGap::SkippedSchema);
 /// The code of a finding about a changed, existing Shoot that is not among the stored ones.
-pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
+pub const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
-pub(crate) const PARTIAL_FLEET: GapCode =
-    GapCode::new("input/partial-fleet", CoverageGap::PartialFleet);
+pub const PARTIAL_FLEET: GapCode = GapCode::new("input/partial-fleet", CoverageGap::PartialFleet);
 /// The code of a finding about a change that undoes an edit which the stored Shoot does not have.
-pub(crate) const UNDEPLOYED_EDIT: &str = "input/undeployed-edit";
+pub const UNDEPLOYED_EDIT: &str = "input/undeployed-edit";
 /// The code of a finding about a stored Shoot that differs from the base for an unknown reason.
-pub(crate) const EXPORT_DIFFERS: &str = "input/export-differs";
+pub const EXPORT_DIFFERS: &str = "input/export-differs";
 /// The code of a finding about a Shoot whose project cannot be told.
-pub(crate) const MISSING_NAMESPACE: &str = "input/missing-namespace";
+pub const MISSING_NAMESPACE: &str = "input/missing-namespace";
 /// The code of a finding about a placeholder that is new, or that the result depends on.
-pub(crate) const PLACEHOLDER: &str = "input/placeholder";
+pub const PLACEHOLDER: &str = "input/placeholder";
 /// The code of a note about the other placeholders in a changed object. It is no gap.
-pub(crate) const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
+pub const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
 /// The code of a finding about a changed object that `--server-dry-run` has no answer for.
-pub(crate) const NO_DRY_RUN: &str = "check/no-dry-run";
+pub const NO_DRY_RUN: &str = "check/no-dry-run";
 /// The code of a finding about an edit or a removal that the deployer does not carry out.
-pub(crate) const NOT_APPLIED: GapCode = GapCode::new("check/not-applied", CoverageGap::NotApplied);
+pub const NOT_APPLIED: GapCode = GapCode::new("check/not-applied", CoverageGap::NotApplied);
 /// The same for a removal that takes away only some fields of a value.
-pub(crate) const PARTLY_REMOVED: GapCode =
-    GapCode::new(NOT_APPLIED.name, CoverageGap::PartlyRemoved);
+pub const PARTLY_REMOVED: GapCode = GapCode::new(NOT_APPLIED.name, CoverageGap::PartlyRemoved);
 /// The code of a finding about objects whose unit is renamed, removed, left or resumed.
-pub(crate) const UNIT_CHANGED: GapCode =
-    GapCode::new("check/unit-changed", CoverageGap::ChangedUnit);
+pub const UNIT_CHANGED: GapCode = GapCode::new("check/unit-changed", CoverageGap::ChangedUnit);
 /// The code of a finding about a promotion whose previous stage is not in the input.
-pub(crate) const UNCHECKED_PROMOTION: &str = "check/unchecked-promotion";
+pub const UNCHECKED_PROMOTION: &str = "check/unchecked-promotion";
 
 /// A condition for a green verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum CoverageQuestion {
+pub enum CoverageQuestion {
     /// Every edit to a file that feeds a Gardener object reached a render.
     EditsRendered,
     /// The effect of every changed field is known.
@@ -128,7 +120,7 @@ pub(crate) enum CoverageQuestion {
 
 /// Something that was not checked, most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum CoverageGap {
+pub enum CoverageGap {
     UnrenderedEdit,
     PartlyRenderedEdit,
     UnreadFile,
@@ -174,7 +166,7 @@ pub(crate) enum CoverageGap {
 
 impl CoverageGap {
     /// Whether cpcap has found something that the reviewer must know, rather than missed something.
-    pub(crate) fn is_finding(self) -> bool {
+    pub fn is_finding(self) -> bool {
         matches!(
             self,
             Self::HelmHook
@@ -187,7 +179,7 @@ impl CoverageGap {
         )
     }
 
-    pub(crate) fn question(self) -> CoverageQuestion {
+    pub fn question(self) -> CoverageQuestion {
         match self {
             Self::NotApplied
             | Self::PartlyRemoved

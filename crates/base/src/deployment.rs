@@ -5,18 +5,17 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::field_evidence::FieldEvidence;
-use crate::base::machine_catalog::MachineCatalogs;
-use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
+use crate::field_evidence::FieldEvidence;
+use crate::machine_catalog::MachineCatalogs;
+use crate::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 
-/// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
+/// Where and how the manifests in a [`Sources`](crate::source::Sources) are deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Deployment {
     /// How manifests are sent to the API server.
     pub apply_mode: ApplyMode,
     /// Whether `apply_mode` is only the default, because no flag or setting selects one.
-    pub(crate) is_apply_mode_assumed: bool,
+    pub is_apply_mode_assumed: bool,
     /// Whether every manifest describes an object that already exists.
     pub objects_exist: bool,
     /// The Kubernetes minor version (the `x` of `1.x`) that Shoots are to be upgraded to.
@@ -26,44 +25,44 @@ pub struct Deployment {
     /// Whether the Gardener feature gate `LiveControlPlaneMigration` is on.
     pub live_migration: bool,
     /// The other Gardener feature gates for Shoots that are on.
-    pub(crate) other_gates: BTreeSet<&'static str>,
+    pub other_gates: BTreeSet<&'static str>,
     /// The numbers of the context files (`FileId.0`) that hold exports of the stored objects.
     pub stored_files: Vec<u32>,
     /// Where the stored objects came from.
-    pub(crate) exports: Vec<ExportSummary>,
+    pub exports: Vec<ExportSummary>,
     /// The numbers of the files whose Shoots are created anew, and never updated.
-    pub(crate) create_only_files: BTreeSet<u32>,
+    pub create_only_files: BTreeSet<u32>,
     /// Whether the files are known to form one landscape, in which names are unique.
-    pub(crate) is_one_landscape: bool,
+    pub is_one_landscape: bool,
     /// The names of the configured landscapes that a report about the files covers.
-    pub(crate) landscapes: Vec<String>,
+    pub landscapes: Vec<String>,
     /// Set by `Sources::set_release`.
-    pub(crate) release: GardenerRelease,
+    pub release: GardenerRelease,
     /// Whether `release` comes from the garden's `gardener-info` ConfigMap.
-    pub(crate) is_release_published: bool,
+    pub is_release_published: bool,
     /// Set by `Sources::set_field_evidence`.
-    pub(crate) field_evidence: FieldEvidence,
+    pub field_evidence: FieldEvidence,
     pub(crate) machine_catalogs: Option<std::sync::Arc<MachineCatalogs>>,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.
-    pub(crate) previous_release: Option<GardenerRelease>,
+    pub previous_release: Option<GardenerRelease>,
     /// The gates of the base revision, if they differ.
-    pub(crate) previous_gates: Option<ShootGates>,
+    pub previous_gates: Option<ShootGates>,
 }
 
 /// Whether each of the [`SHOOT_FEATURE_GATES`] is on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ShootGates([bool; SHOOT_FEATURE_GATES.len()]);
+pub struct ShootGates([bool; SHOOT_FEATURE_GATES.len()]);
 
 /// The identity of an object within a landscape.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct OwnedObjectKey {
+pub struct OwnedObjectKey {
     pub kind: &'static str,
     pub namespace: String,
     pub name: String,
 }
 
 impl OwnedObjectKey {
-    pub(crate) fn is_shoot(&self) -> bool {
+    pub fn is_shoot(&self) -> bool {
         self.kind == "Shoot"
     }
 }
@@ -71,7 +70,7 @@ impl OwnedObjectKey {
 /// An export or a cluster that stored objects were read from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ExportSummary {
+pub struct ExportSummary {
     /// The file name, or a description of the cluster.
     pub name: String,
     /// The number of Shoots.
@@ -89,12 +88,12 @@ pub(crate) struct ExportSummary {
 }
 
 impl ExportSummary {
-    pub(crate) fn new(name: &str, namespaces: Option<Vec<String>>) -> Self {
+    pub fn new(name: &str, namespaces: Option<Vec<String>>) -> Self {
         Self { name: name.to_owned(), namespaces, ..Self::default() }
     }
 
     /// Counts an object. `is_new` says whether only this export has it so far.
-    pub(crate) fn count(&mut self, is_shoot: bool, is_new: bool) {
+    pub fn count(&mut self, is_shoot: bool, is_new: bool) {
         self.shoots += usize::from(is_shoot);
         self.shoots_without_manifest += usize::from(is_shoot && is_new);
         self.profiles += usize::from(!is_shoot);
@@ -107,7 +106,7 @@ pub(crate) const SHOOT_GATES: [&str; 2] =
 
 impl Deployment {
     /// Sets a feature gate for Shoots, such as one of the [`SHOOT_GATES`]. Other names are ignored.
-    pub(crate) fn set_gate(&mut self, name: &str, enabled: bool) {
+    pub fn set_gate(&mut self, name: &str, enabled: bool) {
         let [nginx_ingress, live_migration] = SHOOT_GATES;
         if name == nginx_ingress {
             self.disable_nginx_ingress = enabled;
@@ -128,25 +127,24 @@ impl Deployment {
             || self.other_gates.contains(name)
     }
 
-    pub(crate) fn shoot_gates(&self) -> ShootGates {
+    pub fn shoot_gates(&self) -> ShootGates {
         ShootGates(std::array::from_fn(|index| self.has_gate(SHOOT_FEATURE_GATES[index].name)))
     }
 
-    pub(crate) fn set_shoot_gates(&mut self, gates: ShootGates) {
+    pub fn set_shoot_gates(&mut self, gates: ShootGates) {
         for (gate, enabled) in SHOOT_FEATURE_GATES.iter().zip(gates.0) {
             self.set_gate(gate.name, enabled);
         }
     }
 
     /// Whether the change that is being checked selects another release or other gates for Shoots.
-    pub(crate) fn changes_server(&self) -> bool {
+    pub fn changes_server(&self) -> bool {
         self.previous_release.is_some() || self.previous_gates.is_some()
     }
 }
 
 /// How manifests are sent to the API server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ApplyMode {
     /// `kubectl apply`.
     #[default]
@@ -163,7 +161,7 @@ pub enum ApplyMode {
 
 impl ApplyMode {
     /// All modes.
-    pub(crate) const ALL: &[Self] =
+    pub const ALL: &[Self] =
         &[Self::Client, Self::Server, Self::ServerForce, Self::Flux, Self::Replace];
 
     /// The name used in flags, settings and JSON.
@@ -186,7 +184,7 @@ impl ApplyMode {
 
     /// Whether the API server merges the manifest, rather than kubectl.
     #[must_use]
-    pub(crate) fn is_server_side(self) -> bool {
+    pub fn is_server_side(self) -> bool {
         matches!(self, Self::Server | Self::ServerForce | Self::Flux)
     }
 }

@@ -1,10 +1,10 @@
 //! What a finding that is not a rejection means for the verdict of a change.
 
-use crate::base::coverage::CoverageGap;
+use crate::coverage::CoverageGap;
 
 /// The value of `verdict` in `rule!`. The kinds up to `Drift` rule out `✓`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum DiagnosticKind {
+pub enum DiagnosticKind {
     /// A reviewer who trusts `✓` would regret the merge. The first line shows the finding's summary.
     Mistake(MistakeKind),
     /// A Shoot setting with a `HazardKind`, which the first line words.
@@ -25,7 +25,7 @@ pub(crate) enum DiagnosticKind {
 }
 
 impl DiagnosticKind {
-    pub(crate) fn rules_out_tick(self) -> bool {
+    pub fn rules_out_tick(self) -> bool {
         match self {
             Self::Mistake(_) | Self::Hazard | Self::Gap(_) | Self::SideEffect(_) | Self::Drift => {
                 true
@@ -37,7 +37,7 @@ impl DiagnosticKind {
 
 /// What a likely mistake leads to. Of several, the first line names the one that sorts first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum MistakeKind {
+pub enum MistakeKind {
     /// Machines get another image than the author intends.
     WrongImage,
     /// A value is not the one that the author intends.
@@ -52,7 +52,7 @@ pub(crate) enum MistakeKind {
 
 /// A harmful effect of applying Shoot manifests, most certain first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum SideEffect {
+pub enum SideEffect {
     ImplicitUpdate,
     RejectedOnReapply,
     VersionDrift,

@@ -9,7 +9,7 @@ const PRIVATE_USE: u32 = 0xF700;
 
 /// How the text of a file maps to its bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum FileEncoding {
+pub enum FileEncoding {
     /// UTF-8. A byte order mark is part of the text.
     #[default]
     Utf8,
@@ -62,7 +62,7 @@ impl FileEncoding {
     }
 
     /// Encodes `text`. Unchanged text yields the original bytes.
-    pub(crate) fn encode<'t>(&self, text: &'t str) -> Cow<'t, [u8]> {
+    pub fn encode<'t>(&self, text: &'t str) -> Cow<'t, [u8]> {
         let mut bytes: Vec<u8> = Vec::new();
         match self {
             Self::Utf8 => return Cow::Borrowed(text.as_bytes()),
@@ -86,7 +86,7 @@ impl FileEncoding {
 
 /// Decodes a file that the API server never sees, and that is not written back. Spreadsheets on
 /// Windows save CSV in Windows-1252.
-pub(crate) fn decode_table(bytes: &[u8]) -> Cow<'_, str> {
+pub fn decode_table(bytes: &[u8]) -> Cow<'_, str> {
     let encoding = if str::from_utf8(bytes).is_ok() { UTF_8 } else { WINDOWS_1252 };
     encoding.decode(bytes).0
 }

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 /// An entry of the setting `extra-fields`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct DeclaredField {
+pub struct DeclaredField {
     pub kind: &'static str,
     /// The field names from the root of the object. `*` stands for any key of a map.
     pub names: Vec<String>,
@@ -14,7 +14,7 @@ pub(crate) struct DeclaredField {
 
 /// Identifies a field wherever its type is used.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct FieldKey {
+pub struct FieldKey {
     pub kind: &'static str,
     /// The extension that decodes it, unless the API server does.
     pub extension: Option<&'static str>,
@@ -25,19 +25,19 @@ pub(crate) struct FieldKey {
 
 /// A field of one object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct ObjectField {
+pub struct ObjectField {
     pub field: FieldKey,
     pub namespace: String,
     pub object: String,
 }
 
 /// Visits the unknown fields of the objects in a text.
-pub(crate) type FieldScanner = fn(&str, &mut dyn FnMut(ObjectField));
+pub type FieldScanner = fn(&str, &mut dyn FnMut(ObjectField));
 
 /// The declared fields, and the objects that a garden has accepted. Most runs meet no unknown
 /// field, so those objects are read only on demand.
 #[derive(Clone, Default)]
-pub(crate) struct FieldEvidence(Option<Arc<EvidenceInputs>>);
+pub struct FieldEvidence(Option<Arc<EvidenceInputs>>);
 
 struct EvidenceInputs {
     declared: Vec<DeclaredField>,
@@ -68,17 +68,17 @@ impl FieldEvidence {
         }))
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_none()
     }
 
-    pub(crate) fn has_base(&self) -> bool {
+    pub fn has_base(&self) -> bool {
         let inputs = self.0.as_ref();
         inputs.is_some_and(|inputs| !inputs.base_texts.is_empty())
     }
 
     /// Whether the settings declare the field with these `names`, or a field inside it.
-    pub(crate) fn is_declared<'n>(
+    pub fn is_declared<'n>(
         &self,
         kind: &str,
         names: &(impl Iterator<Item = &'n str> + Clone),
@@ -93,7 +93,7 @@ impl FieldEvidence {
     }
 
     /// Whether any stored object has the field.
-    pub(crate) fn is_stored(&self, field: &FieldKey) -> bool {
+    pub fn is_stored(&self, field: &FieldKey) -> bool {
         self.0.as_ref().is_some_and(|inputs| {
             let read = || inputs.collect(&inputs.stored_texts, |found| found.field);
             inputs.stored.get_or_init(read).contains(field)
@@ -101,7 +101,7 @@ impl FieldEvidence {
     }
 
     /// Whether the old revision of the same object has the field.
-    pub(crate) fn is_in_base(&self, field: &ObjectField) -> bool {
+    pub fn is_in_base(&self, field: &ObjectField) -> bool {
         self.0.as_ref().is_some_and(|inputs| {
             let read = || inputs.collect(&inputs.base_texts, |found| found);
             inputs.in_base.get_or_init(read).contains(field)

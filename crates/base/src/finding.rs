@@ -12,13 +12,13 @@ use std::sync::atomic::Ordering::Relaxed;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::coverage::UNRENDERED;
-use crate::base::message::Message;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::object::{list_item_path, qualified_name};
-use crate::base::model::path::FieldPath;
-use crate::base::source::FileId;
-use crate::base::source::{Place, Sources, Span};
+use crate::coverage::UNRENDERED;
+use crate::message::Message;
+use crate::model::object::ObjectKind;
+use crate::model::object::{list_item_path, qualified_name};
+use crate::model::path::FieldPath;
+use crate::source::FileId;
+use crate::source::{Place, Sources, Span};
 
 /// The severity of a finding. The highest severity determines the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -118,11 +118,13 @@ pub struct Edit {
 }
 
 impl Edit {
-    pub(crate) fn new(span: Span, text: impl Into<String>) -> Self {
+    #[doc(hidden)]
+    pub fn new(span: Span, text: impl Into<String>) -> Self {
         Self { span, text: text.into() }
     }
 
-    pub(crate) fn deletion(span: Span) -> Self {
+    #[doc(hidden)]
+    pub fn deletion(span: Span) -> Self {
         Self::new(span, "")
     }
 }
@@ -142,7 +144,8 @@ pub struct Fix {
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 pub struct Subject {
     #[serde(skip)]
-    pub(crate) id: SubjectId,
+    #[doc(hidden)]
+    pub id: SubjectId,
     /// Position of the document in the file, from 0.
     pub document: usize,
     /// The object's kind.
@@ -186,7 +189,7 @@ impl Hash for Subject {
 /// Identifies the object of a finding. Equal subjects can belong to different objects, and a finding
 /// can point into another object's file. The order depends on thread scheduling.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct SubjectId(usize);
+pub struct SubjectId(usize);
 
 /// Each default is a new ID.
 impl Default for SubjectId {
@@ -217,7 +220,8 @@ impl Subject {
     }
 
     /// `Shoot garden-x/name`.
-    pub(crate) fn kind_and_name(&self) -> String {
+    #[doc(hidden)]
+    pub fn kind_and_name(&self) -> String {
         format!("{} {}", self.kind(), self.qualified())
     }
 }
@@ -236,11 +240,12 @@ pub struct FindingCause {
 }
 
 /// Identifies a finding as the cause of others.
-pub(crate) type CauseKey<'f> = (&'static str, &'f FieldPath, Place);
+pub type CauseKey<'f> = (&'static str, &'f FieldPath, Place);
 
 impl FindingCause {
     /// Refers to `cause` from `consequence`.
-    pub(crate) fn new(cause: &Finding, consequence: &Finding) -> Self {
+    #[doc(hidden)]
+    pub fn new(cause: &Finding, consequence: &Finding) -> Self {
         // A syntax error is about the document of its consequences, and names no object.
         let is_same_object = cause.subject_id() == consequence.subject_id()
             || cause.subject.kind.is_none() && cause.place.file == consequence.place.file;
@@ -252,7 +257,8 @@ impl FindingCause {
         }
     }
 
-    pub(crate) fn key(&self) -> CauseKey<'_> {
+    #[doc(hidden)]
+    pub fn key(&self) -> CauseKey<'_> {
         (self.rule, &self.field, self.place)
     }
 }
@@ -263,7 +269,6 @@ const DEFERRED_SUFFIX: &str =
 
 /// A problem or observation about a manifest.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Finding {
     /// The name of the rule, as `group/name`.
     pub rule: &'static str,
@@ -308,39 +313,50 @@ pub struct Finding {
     /// The API server reports this error only once the errors of earlier stages are fixed.
     pub afterwards: bool,
     /// The short form of the message. `None` if that is the whole message.
-    pub(crate) summary: Option<String>,
+    #[doc(hidden)]
+    pub summary: Option<String>,
     /// Set if the finding says only that checks were skipped for lack of this.
-    pub(crate) missing_input: Option<MissingInput>,
+    #[doc(hidden)]
+    pub missing_input: Option<MissingInput>,
     /// The names of the entries that have the problem, if the rule groups them.
-    pub(crate) members: Vec<String>,
+    #[doc(hidden)]
+    pub members: Vec<String>,
     /// The edits that would remove the mistake. Unlike a fix, they may be a guess.
-    pub(crate) repair: Option<Repair>,
+    #[doc(hidden)]
+    pub repair: Option<Repair>,
     /// The name that an unresolved reference may mean. It becomes the fix only with evidence.
-    pub(crate) candidate: Option<Box<NameCandidate>>,
+    #[doc(hidden)]
+    pub candidate: Option<Box<NameCandidate>>,
     /// The rule and place under which stored suppressions and baselines may know the finding.
-    pub(crate) former: Option<(&'static str, Place)>,
+    #[doc(hidden)]
+    pub former: Option<(&'static str, Place)>,
     /// A more general rule whose settings apply to the finding too.
-    pub(crate) general_rule: Option<&'static str>,
+    #[doc(hidden)]
+    pub general_rule: Option<&'static str>,
     /// The place that identifies the finding in baselines and fingerprints, if it marks another one.
-    pub(crate) identity: Option<Place>,
+    #[doc(hidden)]
+    pub identity: Option<Place>,
     /// The anchor with the values that it hides, as a stored baseline may have it.
-    pub(crate) unmasked_anchor: Option<String>,
+    #[doc(hidden)]
+    pub unmasked_anchor: Option<String>,
     /// The user's files whose settings apply to a finding in rendered text.
-    pub(crate) origin_files: Vec<FileId>,
+    #[doc(hidden)]
+    pub origin_files: Vec<FileId>,
     /// Its position among the unfiltered findings of its run, if it can be compared with another run.
-    pub(crate) ordinal: Option<usize>,
+    #[doc(hidden)]
+    pub ordinal: Option<usize>,
 }
 
 /// Edits that are only applied in memory, to see which findings follow from a mistake.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Repair {
+pub struct Repair {
     pub file: FileId,
     pub edits: Vec<Edit>,
 }
 
 /// The defined name that is nearest to a reference. Either of the two can be the misspelled one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct NameCandidate {
+pub struct NameCandidate {
     pub written: String,
     /// The position of the reference.
     pub offset: u32,
@@ -351,7 +367,7 @@ pub(crate) struct NameCandidate {
 
 /// What cpcap needs to run the checks that it skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum MissingInput {
+pub enum MissingInput {
     /// The profile of a Shoot, or the parent of a NamespacedCloudProfile.
     Profile(ObjectKind, String),
     /// The output of a template.
@@ -361,23 +377,27 @@ pub(crate) enum MissingInput {
 }
 
 impl Finding {
-    pub(crate) fn subject_id(&self) -> SubjectId {
+    #[doc(hidden)]
+    pub fn subject_id(&self) -> SubjectId {
         self.subject.id
     }
 
-    pub(crate) fn key(&self) -> CauseKey<'_> {
+    #[doc(hidden)]
+    pub fn key(&self) -> CauseKey<'_> {
         (self.rule, &self.field, self.place)
     }
 
     /// Creates the error at the line because of which a renderer fails.
-    pub(crate) fn for_failed_render(place: Place, message: &str, help: String) -> Self {
+    #[doc(hidden)]
+    pub fn for_failed_render(place: Place, message: &str, help: String) -> Self {
         let finding =
             Self::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
         Self { help: Some(help), ..finding }
     }
 
     /// Creates a finding that a command reports itself. `code` takes the place of a rule name.
-    pub(crate) fn without_rule(
+    #[doc(hidden)]
+    pub fn without_rule(
         code: &'static str,
         severity: Severity,
         origin: Origin,
@@ -421,12 +441,14 @@ impl Finding {
     }
 
     /// The short form of the message, for the first line of a report.
-    pub(crate) fn summary(&self) -> &str {
+    #[doc(hidden)]
+    pub fn summary(&self) -> &str {
         self.summary.as_deref().unwrap_or(&self.message)
     }
 
     /// The fix, or else the one that lacks evidence.
-    pub(crate) fn proposed_fix(&self) -> Option<&Fix> {
+    #[doc(hidden)]
+    pub fn proposed_fix(&self) -> Option<&Fix> {
         self.fix.as_ref().or(self.candidate.as_ref().map(|candidate| &candidate.fix))
     }
 
@@ -437,29 +459,34 @@ impl Finding {
     }
 
     /// Returns a copy of the message with its summary.
-    pub(crate) fn to_message(&self) -> Message {
+    #[doc(hidden)]
+    pub fn to_message(&self) -> Message {
         Message { text: self.message.clone(), summary: self.summary.clone() }
     }
 
-    pub(crate) fn set_message(&mut self, message: impl Into<Message>) {
+    #[doc(hidden)]
+    pub fn set_message(&mut self, message: impl Into<Message>) {
         Message { text: self.message, summary: self.summary } = message.into();
     }
 
     /// Calls `edit` with each text that may quote a value.
-    pub(crate) fn edit_texts(&mut self, edit: &dyn Fn(&mut String)) {
+    #[doc(hidden)]
+    pub fn edit_texts(&mut self, edit: &dyn Fn(&mut String)) {
         edit(&mut self.message);
         self.summary.iter_mut().chain(&mut self.help).chain(&mut self.value).for_each(edit);
         self.related.iter_mut().for_each(|label| edit(&mut label.text));
         self.fix.iter_mut().for_each(|fix| edit(&mut fix.title));
     }
 
-    pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
+    #[doc(hidden)]
+    pub fn with_message(mut self, message: impl Into<Message>) -> Self {
         self.set_message(message);
         self
     }
 
     /// Adds sentences to the message, but not to its summary.
-    pub(crate) fn explain(&mut self, sentences: impl AsRef<str>) {
+    #[doc(hidden)]
+    pub fn explain(&mut self, sentences: impl AsRef<str>) {
         self.set_message(self.to_message().explain(sentences));
     }
 
@@ -484,7 +511,8 @@ impl Finding {
     }
 
     /// Like [`Self::lead`], but without the position of the object in a List.
-    pub(crate) fn relative_prefix(&self) -> String {
+    #[doc(hidden)]
+    pub fn relative_prefix(&self) -> String {
         match self.field.below(&list_item_path(&self.field)) {
             Some(steps) if self.subject.name.is_some() && steps.is_empty() => String::new(),
             Some(steps) if self.subject.name.is_some() => format!("{}: ", FieldPath::of(steps)),
@@ -493,13 +521,15 @@ impl Finding {
     }
 
     /// Whether the object is in an export or a List, where its name says more than its location.
-    pub(crate) fn is_in_export(&self, sources: &Sources) -> bool {
+    #[doc(hidden)]
+    pub fn is_in_export(&self, sources: &Sources) -> bool {
         self.subject.name.is_some()
             && (!list_item_path(&self.field).is_root() || sources.get(self.place.file).is_stored())
     }
 
     /// Like [`Self::lead`], but names an object in an export or a List.
-    pub(crate) fn named_prefix(&self, sources: &Sources) -> String {
+    #[doc(hidden)]
+    pub fn named_prefix(&self, sources: &Sources) -> String {
         if !self.is_in_export(sources) {
             return self.lead();
         }
@@ -513,7 +543,8 @@ impl Finding {
     }
 
     /// The field and the message.
-    pub(crate) fn field_and_message(&self) -> String {
+    #[doc(hidden)]
+    pub fn field_and_message(&self) -> String {
         format!("{}: {}", self.field, self.display_message())
     }
 

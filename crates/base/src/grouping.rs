@@ -1,11 +1,9 @@
 //! Groups values that have equal keys.
 
-use crate::base::sort::number_groups;
+use crate::sort::number_groups;
 
 /// Groups values by key, in order of first appearance.
-pub(crate) fn group_by_key<K: Ord, T>(
-    entries: impl IntoIterator<Item = (K, T)>,
-) -> Vec<(K, Vec<T>)> {
+pub fn group_by_key<K: Ord, T>(entries: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec<T>)> {
     let entries: Vec<(K, T)> = entries.into_iter().collect();
     let numbers =
         number_groups(entries.len(), &mut |left, right| entries[left].0.cmp(&entries[right].0));

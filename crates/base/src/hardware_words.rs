@@ -3,7 +3,7 @@
 
 /// A property of hardware.
 #[derive(Debug)]
-pub(crate) struct Feature {
+pub struct Feature {
     pub name: &'static str,
     /// The newer or more common value is first.
     pub values: &'static [FeatureValue],
@@ -11,7 +11,7 @@ pub(crate) struct Feature {
 
 /// All words are in lowercase.
 #[derive(Debug)]
-pub(crate) struct FeatureValue {
+pub struct FeatureValue {
     pub name: &'static str,
     /// Its other spellings in a catalog, an image list or a capability.
     spellings: &'static [&'static str],
@@ -23,7 +23,7 @@ pub(crate) struct FeatureValue {
     mistakes: &'static [&'static str],
 }
 
-pub(crate) const PROCESSOR: Feature = Feature {
+pub const PROCESSOR: Feature = Feature {
     name: "architecture",
     values: &[
         value("amd64")
@@ -37,41 +37,41 @@ pub(crate) const PROCESSOR: Feature = Feature {
             .mistakes(&["armv8"]),
     ],
 };
-pub(crate) const GENERATION: Feature = Feature {
+pub const GENERATION: Feature = Feature {
     name: "generation",
     values: &[
         value(GEN2).spellings(&["v2"]).keywords(&["gen2"]).suffixes(&["g2"]),
         value(GEN1).spellings(&["v1"]).keywords(&["gen1"]).suffixes(&["g1"]),
     ],
 };
-pub(crate) const ACCELERATION: Feature = Feature {
+pub const ACCELERATION: Feature = Feature {
     name: "azure-networking",
     values: &[
         value("accelerated").suffixes(&["accelerated"]),
         value("basic").spellings(&["standard"]),
     ],
 };
-pub(crate) const BOOT_MODE: Feature = Feature {
+pub const BOOT_MODE: Feature = Feature {
     name: "bootMode",
     values: &[
         value(UEFI).spellings(&["efi"]).keywords(&["uefi", "efi"]),
         value(BIOS).spellings(&["bios", "legacy"]).keywords(&["bios"]).suffixes(&["legacy"]),
     ],
 };
-pub(crate) const HOST_TYPE: Feature = Feature {
+pub const HOST_TYPE: Feature = Feature {
     name: "hostType",
     values: &[
         value(VIRTUAL).spellings(&["virtualized", "vm"]).suffixes(&["virtual", "vm"]),
         value(METAL).spellings(&["baremetal", "bare-metal"]).keywords(&["metal", "baremetal"]),
     ],
 };
-pub(crate) const STORAGE: Feature = Feature {
+pub const STORAGE: Feature = Feature {
     name: "storageAccess",
     values: &[value("nvme").keywords(&["nvme"]), value("scsi").keywords(&["scsi"])],
 };
-pub(crate) const TPM: Feature =
+pub const TPM: Feature =
     Feature { name: "tpm", values: &[value("tpm").suffixes(&["tpm"]), value("no-tpm")] };
-pub(crate) const SECURE_BOOT: Feature = Feature {
+pub const SECURE_BOOT: Feature = Feature {
     name: "secureBoot",
     values: &[
         value(SECURE)
@@ -91,36 +91,36 @@ pub(crate) const SECURE_BOOT: Feature = Feature {
 };
 
 /// The features that the clouds' lists describe.
-pub(crate) const FEATURES: [&Feature; 7] =
+pub const FEATURES: [&Feature; 7] =
     [&PROCESSOR, &GENERATION, &ACCELERATION, &BOOT_MODE, &HOST_TYPE, &STORAGE, &TPM];
 
-pub(crate) const GEN1: &str = "gen1";
-pub(crate) const GEN2: &str = "gen2";
-pub(crate) const UEFI: &str = "uefi";
-pub(crate) const BIOS: &str = "legacy-bios";
-pub(crate) const VIRTUAL: &str = "virtual";
-pub(crate) const METAL: &str = "metal";
-pub(crate) const SECURE: &str = "secureboot";
+pub const GEN1: &str = "gen1";
+pub const GEN2: &str = "gen2";
+pub const UEFI: &str = "uefi";
+pub const BIOS: &str = "legacy-bios";
+pub const VIRTUAL: &str = "virtual";
+pub const METAL: &str = "metal";
+pub const SECURE: &str = "secureboot";
 
 /// AWS's word for an image that boots in both modes.
 const UEFI_PREFERRED: &str = "uefi-preferred";
 
 /// On Azure, the boot mode and the generation are one property.
-pub(crate) const AZURE_GENERATION_KEYWORDS: [(&str, &str); 2] = [("bios", GEN1), ("uefi", GEN2)];
+pub const AZURE_GENERATION_KEYWORDS: [(&str, &str); 2] = [("bios", GEN1), ("uefi", GEN2)];
 
 /// The suffixes that mark a variant, but are no value of a feature above.
 const OTHER_SUFFIXES: [&str; 10] =
     ["kvm", "xen", "hvm", "gpu", "nvidia", "cuda", "sev", "tdx", "fips", "trustedboot"];
 
 /// The suffixes of a build for in-place updates. The pool chooses such a build, not its hardware.
-pub(crate) const IN_PLACE_SUFFIXES: [&str; 2] = [IN_PLACE, "usi"];
-pub(crate) const IN_PLACE: &str = "inplace";
+pub const IN_PLACE_SUFFIXES: [&str; 2] = [IN_PLACE, "usi"];
+pub const IN_PLACE: &str = "inplace";
 
 /// The keywords that are also written with a hyphen.
 const COMPOUND_KEYWORDS: [&str; 6] = [SECURE, "trustedboot", IN_PLACE, "baremetal", GEN1, GEN2];
 
 /// Whether a word in a version suffix marks a variant.
-pub(crate) fn is_variant_suffix(word: &str) -> bool {
+pub fn is_variant_suffix(word: &str) -> bool {
     OTHER_SUFFIXES.contains(&word)
         || IN_PLACE_SUFFIXES.contains(&word)
         || FEATURES
@@ -130,7 +130,7 @@ pub(crate) fn is_variant_suffix(word: &str) -> bool {
 }
 
 /// Whether a cloud's word for what an image supports includes a `value`, however that is spelled.
-pub(crate) fn includes_value(word: &str, value: &str) -> bool {
+pub fn includes_value(word: &str, value: &str) -> bool {
     word.eq_ignore_ascii_case(UEFI_PREFERRED) && BOOT_MODE.normalize(value).is_some()
         || FEATURES.iter().any(|feature| {
             feature.normalize(word).is_some_and(|meaning| feature.normalize(value) == Some(meaning))
@@ -138,12 +138,12 @@ pub(crate) fn includes_value(word: &str, value: &str) -> bool {
 }
 
 /// Splits a name into words, without changing their case.
-pub(crate) fn split_words(text: &str) -> impl Iterator<Item = &str> + Clone {
+pub fn split_words(text: &str) -> impl Iterator<Item = &str> + Clone {
     text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
 }
 
 /// Like [`split_words`], but reads a keyword in two parts, such as `secure-boot`, as one word.
-pub(crate) fn split_keywords(text: &str) -> impl Iterator<Item = &str> {
+pub fn split_keywords(text: &str) -> impl Iterator<Item = &str> {
     let mut words = split_words(text).peekable();
     std::iter::from_fn(move || {
         let word = words.next()?;
@@ -162,28 +162,28 @@ fn find_compound(first: &str, second: &str) -> Option<&'static str> {
 
 impl Feature {
     /// Returns the usual spelling of one of its values.
-    pub(crate) fn normalize(&self, text: &str) -> Option<&'static str> {
+    pub fn normalize(&self, text: &str) -> Option<&'static str> {
         self.find(&|value| value.name.eq_ignore_ascii_case(text) || contains(value.spellings, text))
     }
 
     /// Returns the value that a word in the name of an image means.
-    pub(crate) fn read_keyword(&self, word: &str) -> Option<&'static str> {
+    pub fn read_keyword(&self, word: &str) -> Option<&'static str> {
         self.find(&|value| contains(value.keywords, word))
     }
 
     /// Returns the value that a word in a version suffix means.
-    pub(crate) fn read_suffix(&self, word: &str) -> Option<&'static str> {
+    pub fn read_suffix(&self, word: &str) -> Option<&'static str> {
         self.find(&|value| contains(value.keywords, word) || contains(value.suffixes, word))
     }
 
     /// Returns the value that an invalid one was probably meant to be.
-    pub(crate) fn suggest_value(&self, text: &str) -> Option<&'static str> {
+    pub fn suggest_value(&self, text: &str) -> Option<&'static str> {
         self.normalize(text)
             .or_else(|| self.read_suffix(text))
             .or_else(|| self.find(&|value| contains(value.mistakes, text)))
     }
 
-    pub(crate) fn list_values(&self) -> Vec<&'static str> {
+    pub fn list_values(&self) -> Vec<&'static str> {
         self.values.iter().map(|value| value.name).collect()
     }
 

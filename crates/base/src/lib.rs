@@ -1,37 +1,38 @@
 //! Source text, the YAML parser, Gardener API types, findings and settings.
 
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
 mod calendar;
-pub(crate) mod config;
-pub(crate) mod coverage;
-pub(crate) mod deployment;
-pub(crate) mod diagnostic;
-pub(crate) mod encoding;
-pub(crate) mod field_evidence;
-pub(crate) mod finding;
-pub(crate) mod grouping;
-pub(crate) mod hardware_words;
-pub(crate) mod limit;
-pub(crate) mod line_diff;
-pub(crate) mod listed_profiles;
-pub(crate) mod machine_catalog;
-pub(crate) mod manual;
-pub(crate) mod memo;
-pub(crate) mod message;
-#[allow(missing_docs)]
-pub(crate) mod model;
-pub(crate) mod pairing;
-pub(crate) mod pool;
-pub(crate) mod progress;
+mod codes;
+pub mod config;
+pub mod coverage;
+pub mod deployment;
+pub mod diagnostic;
+pub mod encoding;
+pub mod field_evidence;
+pub mod finding;
+pub mod grouping;
+pub mod hardware_words;
+pub mod limit;
+pub mod line_diff;
+pub mod listed_profiles;
+pub mod machine_catalog;
+pub mod manual;
+pub mod memo;
+pub mod message;
+pub mod model;
+pub mod pairing;
+pub mod pool;
+pub mod progress;
 pub mod release;
-pub(crate) mod revisions;
-pub(crate) mod sanitize;
-pub(crate) mod secrets;
-pub(crate) mod shell;
-pub(crate) mod short_strings;
-pub(crate) mod sort;
-pub(crate) mod source;
-pub(crate) mod spreadsheet;
-pub(crate) mod text;
-pub(crate) mod threads;
-#[doc(hidden)]
-pub(crate) mod yaml;
+pub mod revisions;
+pub mod sanitize;
+pub mod secrets;
+pub mod shell;
+pub mod short_strings;
+pub mod sort;
+pub mod source;
+pub mod spreadsheet;
+pub mod text;
+pub mod threads;
+pub mod yaml;

@@ -1,31 +1,31 @@
 //! How many items of a list are shown.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Limit {
+pub enum Limit {
     AtMost(usize),
     Unlimited,
 }
 
 impl Limit {
     /// Returns a limit that an option such as `--expand` lifts.
-    pub(crate) fn unless(is_lifted: bool, count: usize) -> Self {
+    pub fn unless(is_lifted: bool, count: usize) -> Self {
         if is_lifted { Self::Unlimited } else { Self::AtMost(count) }
     }
 
     /// Returns how many of `count` items are within the limit.
-    pub(crate) fn apply(self, count: usize) -> usize {
+    pub fn apply(self, count: usize) -> usize {
         match self {
             Self::AtMost(limit) => count.min(limit),
             Self::Unlimited => count,
         }
     }
 
-    pub(crate) fn allows(self, count: usize) -> bool {
+    pub fn allows(self, count: usize) -> bool {
         self.apply(count) == count
     }
 
     /// Returns the number for a field of the public library, in which `usize::MAX` means no limit.
-    pub(crate) fn to_count(self) -> usize {
+    pub fn to_count(self) -> usize {
         self.apply(usize::MAX)
     }
 }

@@ -16,10 +16,10 @@ const MAX_DEPTH: usize = 4;
 /// cheap, and help to place the edges of a hunk.
 const MAX_UNSHARED: usize = 100;
 
-pub(crate) type DiffLine<'a> = (ChangeTag, &'a str);
+pub type DiffLine<'a> = (ChangeTag, &'a str);
 
 /// Returns every line of both sides in order, with what happens to it.
-pub(crate) fn diff_lines<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<DiffLine<'a>> {
+pub fn diff_lines<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<DiffLine<'a>> {
     let mut lines = Vec::new();
     diff_piece(old, new, 0, &mut lines);
     lines
@@ -27,12 +27,12 @@ pub(crate) fn diff_lines<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<DiffLine<'
 
 /// Lines that were replaced, as indices into both sides.
 #[derive(Clone, Debug)]
-pub(crate) struct Hunk {
+pub struct Hunk {
     pub old: Range<usize>,
     pub new: Range<usize>,
 }
 
-pub(crate) fn list_hunks(old: &[&str], new: &[&str]) -> Vec<Hunk> {
+pub fn list_hunks(old: &[&str], new: &[&str]) -> Vec<Hunk> {
     let mut hunks = Vec::new();
     let mut run = Hunk { old: 0..0, new: 0..0 };
     let is_equal = |line: &DiffLine<'_>| line.0 == ChangeTag::Equal;
@@ -46,7 +46,7 @@ pub(crate) fn list_hunks(old: &[&str], new: &[&str]) -> Vec<Hunk> {
 }
 
 /// Returns the new index of a line, unless it has changed.
-pub(crate) fn follow_line(hunks: &[Hunk], line: usize) -> Option<usize> {
+pub fn follow_line(hunks: &[Hunk], line: usize) -> Option<usize> {
     match hunks[..hunks.partition_point(|hunk| hunk.old.start <= line)].last() {
         Some(hunk) => Some(hunk.new.end + line.checked_sub(hunk.old.end)?),
         None => Some(line),

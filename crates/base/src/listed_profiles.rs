@@ -1,6 +1,6 @@
 //! Tells where the input has every profile of the cluster.
 
-use crate::base::model::object::ObjectKind;
+use crate::model::object::ObjectKind;
 
 /// The profiles that `--live` has listed completely. An export may hold any selection of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum ListedProfiles {
 
 impl ListedProfiles {
     /// Whether a profile that the input lacks does not exist. `namespace` is that of its user.
-    pub(crate) fn covers(&self, kind: ObjectKind, namespace: &str) -> bool {
+    pub fn covers(&self, kind: ObjectKind, namespace: &str) -> bool {
         match self {
             Self::None => false,
             Self::InNamespaces(names) => {

@@ -6,14 +6,14 @@ use super::hardware_words::Feature;
 
 /// The catalogs of a run.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct MachineCatalogs {
+pub struct MachineCatalogs {
     pub files: Vec<MachineCatalog>,
     pub mappings: Vec<CapabilityMapping>,
 }
 
 /// One file.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct MachineCatalog {
+pub struct MachineCatalog {
     pub name: String,
     /// The cloud whose CLI made the file, if the file shows that.
     pub provider: Option<&'static str>,
@@ -30,7 +30,7 @@ pub(crate) struct MachineCatalog {
 
 /// Where a CSV file has the CPUs, the memory, the GPUs or the architecture.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct FieldColumn {
+pub struct FieldColumn {
     /// The field of a machine type that it gives.
     pub field: &'static str,
     pub heading: String,
@@ -39,7 +39,7 @@ pub(crate) struct FieldColumn {
 
 /// Where a CSV file has a capability and its values.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct CapabilityColumn {
+pub struct CapabilityColumn {
     pub name: String,
     /// The line of the heading.
     pub line: u64,
@@ -48,7 +48,7 @@ pub(crate) struct CapabilityColumn {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct ColumnValue {
+pub struct ColumnValue {
     pub value: String,
     pub first_line: u64,
     /// How often the column has it.
@@ -59,7 +59,7 @@ pub(crate) struct ColumnValue {
 /// state, the best one first, and is empty if the catalog has none. A number such as `1.536` is listed
 /// with both of its readings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct MachineFacts {
+pub struct MachineFacts {
     pub millicpus: Vec<u64>,
     pub memory_mib: Vec<u64>,
     pub gpus: Vec<u64>,
@@ -73,7 +73,7 @@ pub(crate) struct MachineFacts {
 
 /// Says which feature a capability describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CapabilityMapping {
+pub struct CapabilityMapping {
     pub capability: String,
     pub feature: String,
     /// Each value of the capability with the value of the feature that it stands for.
@@ -82,7 +82,7 @@ pub(crate) struct CapabilityMapping {
 
 impl MachineFacts {
     /// Adds another record of the same type. Where two records disagree, either may be right.
-    pub(crate) fn merge(&mut self, other: &Self) {
+    pub fn merge(&mut self, other: &Self) {
         /// Keeps contradictory records from taking unbounded time and memory.
         const MAX_VALUES: usize = 64;
         fn unite<T: Clone + PartialEq>(values: &mut Vec<T>, other: &[T]) {
@@ -103,7 +103,7 @@ impl MachineFacts {
     }
 
     /// Records the `values` that a feature has, if there are any.
-    pub(crate) fn set_feature<'v>(
+    pub fn set_feature<'v>(
         &mut self,
         feature: &Feature,
         values: impl IntoIterator<Item = &'v str>,

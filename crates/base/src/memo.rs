@@ -11,7 +11,7 @@ const MISSES_PER_ENTRY: usize = 16;
 /// Caches the results of a pure function. Each hit allows one more entry, so hundreds of profiles
 /// with a few dissimilar Shoots each do not fill memory with results that are never reused.
 #[derive(Debug)]
-pub(crate) struct Memo<K, V>(Mutex<MemoState<K, V>>);
+pub struct Memo<K, V>(Mutex<MemoState<K, V>>);
 
 #[derive(Debug)]
 struct MemoState<K, V> {
@@ -22,21 +22,21 @@ struct MemoState<K, V> {
 }
 
 impl<K: Ord, V: Clone> Memo<K, V> {
-    pub(crate) fn new() -> Self {
+    pub fn new() -> Self {
         Self::with_capacity(INITIAL_CAPACITY)
     }
 
     /// Stores this many entries before the first hit, which suits small results.
-    pub(crate) fn with_capacity(capacity: usize) -> Self {
+    pub fn with_capacity(capacity: usize) -> Self {
         Self(Mutex::new(MemoState { entries: BTreeMap::new(), capacity, misses: 0 }))
     }
 
     /// Stores every result, which suits keys that are known to recur.
-    pub(crate) fn unbounded() -> Self {
+    pub fn unbounded() -> Self {
         Self::with_capacity(usize::MAX / 2)
     }
 
-    pub(crate) fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
+    pub fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
         let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let mut state = lock();
         if let Some(value) = state.entries.get(&key).cloned() {

@@ -4,7 +4,7 @@
 ///
 /// The summary is what the message was created with, unless [`Self::summarize`] replaces it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Message {
+pub struct Message {
     pub text: String,
     /// `None` if the whole text is the summary.
     pub summary: Option<String>,
@@ -12,17 +12,17 @@ pub(crate) struct Message {
 
 impl Message {
     /// Starts a message with a clause that is true on its own.
-    pub(crate) fn new(summary: impl Into<String>) -> Self {
+    pub fn new(summary: impl Into<String>) -> Self {
         Self { text: summary.into(), summary: None }
     }
 
     /// Adds sentences that the summary leaves out.
-    pub(crate) fn explain(self, sentences: impl AsRef<str>) -> Self {
+    pub fn explain(self, sentences: impl AsRef<str>) -> Self {
         self.append(". ").append(sentences)
     }
 
     /// Continues the text, such as with `, so …`. The summary leaves that out.
-    pub(crate) fn append(mut self, suffix: impl AsRef<str>) -> Self {
+    pub fn append(mut self, suffix: impl AsRef<str>) -> Self {
         let suffix = suffix.as_ref();
         if !suffix.is_empty() {
             self.summary.get_or_insert_with(|| self.text.clone());
@@ -32,7 +32,7 @@ impl Message {
     }
 
     /// Puts a condition or a context before both the text and the summary.
-    pub(crate) fn prepend(mut self, prefix: &str) -> Self {
+    pub fn prepend(mut self, prefix: &str) -> Self {
         self.text.insert_str(0, prefix);
         if let Some(summary) = &mut self.summary {
             summary.insert_str(0, prefix);
@@ -41,11 +41,11 @@ impl Message {
     }
 
     /// Sets a summary that is worded independently of the text. It must name its subject.
-    pub(crate) fn summarize(self, summary: impl Into<String>) -> Self {
+    pub fn summarize(self, summary: impl Into<String>) -> Self {
         Self { summary: Some(summary.into()), ..self }
     }
 
-    pub(crate) fn summary(&self) -> &str {
+    pub fn summary(&self) -> &str {
         self.summary.as_deref().unwrap_or(&self.text)
     }
 }

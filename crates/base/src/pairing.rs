@@ -5,14 +5,14 @@
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
-pub(crate) struct Pairing<K, T> {
+pub struct Pairing<K, T> {
     /// The members of the new revision, in its order.
     pub members: Vec<PairedMember<K, T>>,
     /// The members that only the old revision has, in its order.
     pub removed: Vec<(K, T)>,
 }
 
-pub(crate) struct PairedMember<K, T> {
+pub struct PairedMember<K, T> {
     pub key: K,
     /// `None` if the member was added.
     pub old: Option<T>,
@@ -20,10 +20,7 @@ pub(crate) struct PairedMember<K, T> {
 }
 
 /// Pairs the members that have equal keys. If `old` repeats a key, its last member is used.
-pub(crate) fn pair_by_key<K: Copy + Eq + Hash, T: Copy>(
-    old: &[(K, T)],
-    new: &[(K, T)],
-) -> Pairing<K, T> {
+pub fn pair_by_key<K: Copy + Eq + Hash, T: Copy>(old: &[(K, T)], new: &[(K, T)]) -> Pairing<K, T> {
     let old_members: HashMap<K, T> = old.iter().copied().collect();
     let new_keys: HashSet<K> = new.iter().map(|(key, _)| *key).collect();
     Pairing {
@@ -36,7 +33,7 @@ pub(crate) fn pair_by_key<K: Copy + Eq + Hash, T: Copy>(
 }
 
 /// Makes each key unique by adding the number of earlier members that have the same one.
-pub(crate) fn number_repeats<K: Copy + Eq + Hash, T>(
+pub fn number_repeats<K: Copy + Eq + Hash, T>(
     members: impl Iterator<Item = (K, T)>,
 ) -> Vec<((K, usize), T)> {
     let mut counts: HashMap<K, usize> = HashMap::new();
@@ -50,7 +47,7 @@ pub(crate) fn number_repeats<K: Copy + Eq + Hash, T>(
 }
 
 /// Returns the `texts` that remain if each of `others` removes an equal one.
-pub(crate) fn subtract<'t>(texts: &[&'t str], others: &[&str]) -> Vec<&'t str> {
+pub fn subtract<'t>(texts: &[&'t str], others: &[&str]) -> Vec<&'t str> {
     let mut counts: HashMap<&str, usize> = HashMap::new();
     for other in others {
         *counts.entry(other).or_default() += 1;

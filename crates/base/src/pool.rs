@@ -12,12 +12,12 @@ use std::sync::OnceLock;
 use foldhash::quality::RandomState;
 
 /// Stores each distinct value once. It is a hash trie, which can grow while its values are borrowed.
-pub(crate) struct Pool<T: ToOwned + ?Sized> {
+pub struct Pool<T: ToOwned + ?Sized> {
     root: OnceLock<Box<Node<T::Owned>>>,
     hasher: RandomState,
 }
 
-pub(crate) type TextPool = Pool<str>;
+pub type TextPool = Pool<str>;
 
 struct Node<T> {
     value: T,
@@ -27,7 +27,7 @@ struct Node<T> {
 
 impl<T: ToOwned + Hash + Eq + ?Sized> Pool<T> {
     /// Returns the pool's copy of `value`.
-    pub(crate) fn intern(&self, value: &T) -> &T {
+    pub fn intern(&self, value: &T) -> &T {
         let create = || Box::new(Node { value: value.to_owned(), children: Default::default() });
         let mut hash = self.hasher.hash_one(value);
         let mut node = self.root.get_or_init(create);
@@ -52,7 +52,7 @@ impl<T: ToOwned + ?Sized> fmt::Debug for Pool<T> {
 }
 
 /// A value that borrows nothing but text.
-pub(crate) trait Detach<'p> {
+pub trait Detach<'p> {
     /// The same type with the lifetime of the pool.
     type Detached;
 
@@ -60,14 +60,15 @@ pub(crate) trait Detach<'p> {
 }
 
 /// Implements [`Detach`] for a struct, given the fields that borrow text and then the other ones.
+#[macro_export]
 macro_rules! impl_detach {
     ($name:ident { $($text:ident),+ $(; $($other:ident),+)? }) => {
-        impl<'p> $crate::base::pool::Detach<'p> for $name<'_> {
+        impl<'p> $crate::pool::Detach<'p> for $name<'_> {
             type Detached = $name<'p>;
 
-            fn detach(self, pool: &'p $crate::base::pool::TextPool) -> $name<'p> {
+            fn detach(self, pool: &'p $crate::pool::TextPool) -> $name<'p> {
                 $name {
-                    $($text: $crate::base::pool::Detach::detach(self.$text, pool),)+
+                    $($text: $crate::pool::Detach::detach(self.$text, pool),)+
                     $($($other: self.$other,)+)?
                 }
             }
@@ -76,22 +77,21 @@ macro_rules! impl_detach {
 }
 
 /// Like [`impl_detach`], for an enum whose variants have at most one field.
+#[macro_export]
 macro_rules! impl_detach_for_enum {
     ($name:ident { $($text:ident),+; $($other:ident $(($value:ident))?),+ }) => {
-        impl<'p> $crate::base::pool::Detach<'p> for $name<'_> {
+        impl<'p> $crate::pool::Detach<'p> for $name<'_> {
             type Detached = $name<'p>;
 
-            fn detach(self, pool: &'p $crate::base::pool::TextPool) -> $name<'p> {
+            fn detach(self, pool: &'p $crate::pool::TextPool) -> $name<'p> {
                 match self {
-                    $(Self::$text(text) => $name::$text($crate::base::pool::Detach::detach(text, pool)),)+
+                    $(Self::$text(text) => $name::$text($crate::pool::Detach::detach(text, pool)),)+
                     $(Self::$other $(($value))? => $name::$other $(($value))?,)+
                 }
             }
         }
     };
 }
-
-pub(crate) use {impl_detach, impl_detach_for_enum};
 
 impl<'p> Detach<'p> for &str {
     type Detached = &'p str;

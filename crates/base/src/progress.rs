@@ -35,7 +35,7 @@ impl StepState {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) enum Count {
+pub enum Count {
     Unknown,
     /// How many were started, and the total.
     Of(usize, usize),
@@ -49,12 +49,12 @@ fn lock_steps() -> MutexGuard<'static, Vec<StepState>> {
     STEPS.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-pub(crate) fn start_recording() {
+pub fn start_recording() {
     IS_RECORDING.set(true);
 }
 
 /// Describes the innermost step, as in `rendering live (3 of 8)`, after its landscape.
-pub(crate) fn describe_step() -> Option<String> {
+pub fn describe_step() -> Option<String> {
     let steps = lock_steps();
     let repeating = steps.iter().find(|state| matches!(state.count, Count::Renders(_)));
     let step = repeating.or_else(|| steps.iter().rfind(|state| !state.is_landscape))?.describe();
@@ -66,18 +66,18 @@ pub(crate) fn describe_step() -> Option<String> {
 
 /// A step that lasts until it is dropped.
 #[must_use]
-pub(crate) struct Step {
+pub struct Step {
     /// The index into [`STEPS`], if it is recorded.
     index: Option<usize>,
 }
 
 impl Step {
-    pub(crate) fn start(name: impl Display) -> Self {
+    pub fn start(name: impl Display) -> Self {
         Self::record(&name, false)
     }
 
     /// Attributes the following steps to the landscape at `index`, if there are several.
-    pub(crate) fn enter_landscape(name: Option<&str>, index: usize, total: usize) -> Self {
+    pub fn enter_landscape(name: Option<&str>, index: usize, total: usize) -> Self {
         let name = match name {
             Some(name) if total > 1 => name,
             _ => return Self { index: None },
@@ -99,13 +99,13 @@ impl Step {
     }
 
     /// Starts the step at `index` in a series of `total`.
-    pub(crate) fn start_nth(name: impl Display, index: usize, total: usize) -> Self {
+    pub fn start_nth(name: impl Display, index: usize, total: usize) -> Self {
         let step = Self::start(name);
         step.set_count(Count::Of(index + 1, total));
         step
     }
 
-    pub(crate) fn set_count(&self, count: Count) {
+    pub fn set_count(&self, count: Count) {
         if let Some(index) = self.index
             && let Some(state) = lock_steps().get_mut(index)
         {
@@ -124,7 +124,7 @@ impl Drop for Step {
 }
 
 /// Records that a renderer starts.
-pub(crate) fn count_render() {
+pub fn count_render() {
     for state in lock_steps().iter_mut() {
         if let Count::Renders(count) = &mut state.count {
             *count += 1;
@@ -151,7 +151,7 @@ pub(super) fn without_steps(task: &mut dyn FnMut()) {
 #[cfg(test)]
 mod tests {
     use super::{Count, Step, count_render, describe_step, start_recording};
-    use crate::base::threads::map_batches;
+    use crate::threads::map_batches;
 
     #[test]
     fn the_innermost_step_is_described_with_its_count() {

@@ -5,22 +5,22 @@ use std::ops::{Index, IndexMut};
 
 /// A value in the old and in the new revision. Every operation visits the old one first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Revisions<T> {
+pub struct Revisions<T> {
     pub old: T,
     pub new: T,
 }
 
 /// Selects one of two [`Revisions`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Side {
+pub enum Side {
     Old,
     New,
 }
 
 impl Side {
-    pub(crate) const BOTH: [Self; 2] = [Self::Old, Self::New];
+    pub const BOTH: [Self; 2] = [Self::Old, Self::New];
 
-    pub(crate) fn other(self) -> Self {
+    pub fn other(self) -> Self {
         match self {
             Self::Old => Self::New,
             Self::New => Self::Old,
@@ -29,39 +29,39 @@ impl Side {
 }
 
 impl<T> Revisions<T> {
-    pub(crate) fn new(old: T, new: T) -> Self {
+    pub fn new(old: T, new: T) -> Self {
         Self { old, new }
     }
 
     /// A value that is the same in both revisions.
-    pub(crate) fn both(value: T) -> Self
+    pub fn both(value: T) -> Self
     where
         T: Clone,
     {
         Self::new(value.clone(), value)
     }
 
-    pub(crate) fn from_fn(create: impl FnMut(Side) -> T) -> Self {
+    pub fn from_fn(create: impl FnMut(Side) -> T) -> Self {
         Revisions::new(Side::Old, Side::New).map(create)
     }
 
-    pub(crate) fn as_ref(&self) -> Revisions<&T> {
+    pub fn as_ref(&self) -> Revisions<&T> {
         Revisions::new(&self.old, &self.new)
     }
 
-    pub(crate) fn map<U>(self, mut convert: impl FnMut(T) -> U) -> Revisions<U> {
+    pub fn map<U>(self, mut convert: impl FnMut(T) -> U) -> Revisions<U> {
         Revisions::new(convert(self.old), convert(self.new))
     }
 
-    pub(crate) fn zip<U>(self, other: Revisions<U>) -> Revisions<(T, U)> {
+    pub fn zip<U>(self, other: Revisions<U>) -> Revisions<(T, U)> {
         Revisions::new((self.old, other.old), (self.new, other.new))
     }
 
-    pub(crate) fn iter(&self) -> array::IntoIter<&T, 2> {
+    pub fn iter(&self) -> array::IntoIter<&T, 2> {
         self.as_ref().into_iter()
     }
 
-    pub(crate) fn is_changed(&self) -> bool
+    pub fn is_changed(&self) -> bool
     where
         T: PartialEq,
     {
@@ -71,7 +71,7 @@ impl<T> Revisions<T> {
 
 impl<T> Revisions<Option<T>> {
     /// Returns `None` unless both revisions have a value.
-    pub(crate) fn transpose(self) -> Option<Revisions<T>> {
+    pub fn transpose(self) -> Option<Revisions<T>> {
         Some(Revisions::new(self.old?, self.new?))
     }
 }

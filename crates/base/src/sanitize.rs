@@ -3,23 +3,23 @@
 
 use std::borrow::Cow;
 
-use crate::base::secrets::hide_logins;
-use crate::base::text::is_invisible_or_control;
+use crate::secrets::hide_logins;
+use crate::text::is_invisible_or_control;
 
 /// Escapes unsafe characters, keeping line breaks and tabs.
-pub(crate) fn escape_text(text: &str) -> Cow<'_, str> {
+pub fn escape_text(text: &str) -> Cow<'_, str> {
     escape_matching(text, is_invisible_or_control)
 }
 
 /// Escapes unsafe characters, including line breaks and tabs.
-pub(crate) fn escape_line(text: &str) -> Cow<'_, str> {
+pub fn escape_line(text: &str) -> Cow<'_, str> {
     escape_matching(text, |character| {
         matches!(character, '\n' | '\t') || is_invisible_or_control(character)
     })
 }
 
 /// Escapes unsafe characters and replaces line breaks and tabs with spaces.
-pub(crate) fn escape_prose(text: &str) -> Cow<'_, str> {
+pub fn escape_prose(text: &str) -> Cow<'_, str> {
     if text.contains(['\n', '\t', '\r']) {
         self::escape_text(&text.split_whitespace().collect::<Vec<_>>().join(" "))
             .into_owned()
@@ -30,7 +30,7 @@ pub(crate) fn escape_prose(text: &str) -> Cow<'_, str> {
 }
 
 /// Escapes a name. An empty name is shown as `""`.
-pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
+pub fn escape_name(name: &str) -> Cow<'_, str> {
     if name.is_empty() { Cow::Borrowed("\"\"") } else { escape_line(name) }
 }
 
@@ -79,7 +79,7 @@ fn has_unusual_byte(bytes: &[u8; 8]) -> bool {
 
 /// Replaces each unsafe character with a placeholder of the same byte length, so that spans stay
 /// valid.
-pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
+pub fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
     // Keep the CR of a CRLF, and a leading byte order mark.
     let needs_mask = |(offset, character): (usize, char)| {
         is_invisible_or_control(character)

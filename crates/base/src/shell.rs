@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-pub(crate) fn quote_argument(word: &str) -> Cow<'_, str> {
+pub fn quote_argument(word: &str) -> Cow<'_, str> {
     let is_plain = !word.is_empty()
         && !word.starts_with(['#', '~', '='])
         && word.chars().all(|c| c.is_alphanumeric() || "_-./:@%+,#~=".contains(c));
@@ -10,7 +10,7 @@ pub(crate) fn quote_argument(word: &str) -> Cow<'_, str> {
 }
 
 /// Also keeps the path from being read as an option. `-` is standard input.
-pub(crate) fn quote_path_argument(path: &str) -> Cow<'_, str> {
+pub fn quote_path_argument(path: &str) -> Cow<'_, str> {
     if path.starts_with('-') && path != "-" {
         quote_argument(&format!("./{path}")).into_owned().into()
     } else {

@@ -2,7 +2,7 @@
 
 /// String equality that is faster than `==` for field names and other short strings.
 #[inline]
-pub(crate) fn strings_equal(left: &str, right: &str) -> bool {
+pub fn strings_equal(left: &str, right: &str) -> bool {
     bytes_equal(left.as_bytes(), right.as_bytes())
 }
 

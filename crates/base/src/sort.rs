@@ -6,7 +6,7 @@
 use std::cmp::Ordering;
 
 /// Replacements for `sort_by` and `sort_by_key`.
-pub(crate) trait StableSort<T> {
+pub trait StableSort<T> {
     fn stable_sort_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
     fn stable_sort_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
@@ -58,7 +58,7 @@ pub(crate) fn number_groups(
 }
 
 /// Calls `swap` until each position `n` holds the element that was at `order[n]`.
-pub(crate) fn apply_order(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+pub fn apply_order(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     // Follow each cycle, and mark finished positions with their own index.
     for start in 0..order.len() {
         let mut position = start;

@@ -3,16 +3,16 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{LazyLock, Mutex, PoisonError};
 
-use crate::base::progress::{self, Count};
+use crate::progress::{self, Count};
 
-pub(crate) const MOST: usize = 4;
+pub const MOST: usize = 4;
 
 static CORES: LazyLock<usize> =
     LazyLock::new(|| std::thread::available_parallelism().map_or(MOST, usize::from));
 
 /// Maps `items` on up to `threads` threads, which take `batch` items at a time. After each of its
 /// own batches, the calling thread reports overall progress to `report_progress`.
-pub(crate) fn parallel_map<'i, T: Sync, R: Send>(
+pub fn parallel_map<'i, T: Sync, R: Send>(
     items: &'i [T],
     threads: usize,
     batch: usize,
@@ -78,7 +78,7 @@ fn run_batches(
 }
 
 /// Like [`parallel_map`], without a callback.
-pub(crate) fn map_batches<'i, T: Sync, R: Send>(
+pub fn map_batches<'i, T: Sync, R: Send>(
     items: &'i [T],
     threads: usize,
     batch: usize,
@@ -88,7 +88,7 @@ pub(crate) fn map_batches<'i, T: Sync, R: Send>(
 }
 
 /// Like [`map_batches`], with one result per item.
-pub(crate) fn map_each<'i, T: Sync, R: Send>(
+pub fn map_each<'i, T: Sync, R: Send>(
     items: &'i [T],
     batch: usize,
     work: impl Fn(&'i T) -> R + Sync,
@@ -102,7 +102,7 @@ pub(crate) fn map_each<'i, T: Sync, R: Send>(
 }
 
 /// Locks a cache. A panic leaves it usable, because each entry is added in one step.
-pub(crate) fn lock<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
+pub fn lock<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
 }
 

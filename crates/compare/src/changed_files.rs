@@ -3,15 +3,15 @@
 use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::source::FileId;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::FileId;
 
 /// The code of a finding about a removed object that Shoots still depend on.
-pub(crate) const DELETED_IN_USE: &str = "check/deleted-in-use";
+pub const DELETED_IN_USE: &str = "check/deleted-in-use";
 
 /// A file that was added, modified or deleted.
 #[derive(Clone, Debug)]
-pub(crate) struct ChangedFile {
+pub struct ChangedFile {
     /// The path, relative to the working directory.
     pub path: String,
     pub reach: Reach,
@@ -19,7 +19,7 @@ pub(crate) struct ChangedFile {
 
 /// What is known about the effect of a changed file. There is no default.
 #[derive(Clone, Debug)]
-pub(crate) enum Reach {
+pub enum Reach {
     /// It was read or rendered.
     Reached(FileRole),
     /// It may feed a Gardener object, and cpcap could not follow it.
@@ -30,7 +30,7 @@ pub(crate) enum Reach {
 
 /// What a file was read as.
 #[derive(Clone, Debug)]
-pub(crate) enum FileRole {
+pub enum FileRole {
     Manifest,
     RendererInput {
         target: String,
@@ -47,7 +47,7 @@ pub(crate) enum FileRole {
 
 /// Why the effect of a file is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Obstacle {
+pub enum Obstacle {
     /// Loading has reported this problem, for the file or for the source that it is part of.
     Reported(String),
     Unread {
@@ -71,7 +71,7 @@ pub(crate) enum Obstacle {
 
 /// Why a file is unrelated.
 #[derive(Clone, Debug)]
-pub(crate) enum Evidence {
+pub enum Evidence {
     Excluded,
     Documentation,
     /// Only comments or formatting changed.
@@ -88,14 +88,14 @@ pub(crate) enum Evidence {
 
 impl ChangedFile {
     /// Records that it has an object of another kind that a Shoot depends on.
-    pub(crate) fn mark_as_neighbor(&mut self) {
+    pub fn mark_as_neighbor(&mut self) {
         if let Reach::Unrelated(_) = self.reach {
             self.reach = Reach::Reached(FileRole::Neighbor);
         }
     }
 
     /// Whether it has a Gardener object, or may be a template, patch or value of one.
-    pub(crate) fn feeds_objects(&self) -> bool {
+    pub fn feeds_objects(&self) -> bool {
         match self.reach {
             Reach::Reached(FileRole::Manifest) | Reach::Unreached(_) => true,
             Reach::Reached(
@@ -108,7 +108,7 @@ impl ChangedFile {
 }
 
 impl Obstacle {
-    pub(crate) fn invalid_syntax(line: usize) -> Self {
+    pub fn invalid_syntax(line: usize) -> Self {
         let problem = format!("cannot be parsed (line {line}), so it is unknown what it defines");
         Self::Unread { line, problem }
     }
@@ -132,14 +132,14 @@ impl fmt::Display for Obstacle {
 
 /// A change that can weaken the check.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct PolicyChange {
+pub struct PolicyChange {
     pub file: String,
     pub description: String,
 }
 
 /// What a change does to the repository, apart from its effect on Gardener objects.
 #[derive(Debug, Default)]
-pub(crate) struct ChangeReview {
+pub struct ChangeReview {
     pub files: Vec<ChangedFile>,
     pub policy_changes: Vec<PolicyChange>,
     /// The landscapes that change too, but that `--landscape` leaves out.
@@ -148,7 +148,7 @@ pub(crate) struct ChangeReview {
 
 /// The manifests of a landscape, without its context and exports.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Definitions {
+pub struct Definitions {
     pub old: Vec<InputFile>,
     pub new: Vec<InputFile>,
     /// The new manifests that certainly go to one garden. The directories of a repository without
@@ -159,7 +159,7 @@ pub(crate) struct Definitions {
 
 /// A manifest that the change makes one more Helm release render. It is loaded only once.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct RepeatedManifest {
+pub struct RepeatedManifest {
     pub manifest: InputFile,
     /// The values file or HelmRelease of the additional release.
     pub copy: FileId,

@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::export::is_export;
-use crate::analysis::landscape::pairing::ObjectKey;
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::{Finding, Label, Origin, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::compare::changed_files::{Definitions, RepeatedManifest};
+use cpcap_analysis::landscape::export::is_export;
+use cpcap_analysis::landscape::pairing::ObjectKey;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::{Finding, Label, Origin, Severity};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{FileId, Place, Source, Sources, Span};
+
+use crate::changed_files::{Definitions, RepeatedManifest};
 
 const DUPLICATE_OBJECT: &str = "check/duplicate-object";
 const IDENTICAL: &str = "with the same contents";
@@ -32,7 +33,7 @@ type DefinitionsByKey<'a> = BTreeMap<ObjectKey<'a>, Vec<&'a DecodedObject<'a>>>;
 
 /// The manifests of one landscape, with the sources that include its exports.
 #[derive(Clone, Copy)]
-pub(crate) struct LandscapeDefinitions<'a> {
+pub struct LandscapeDefinitions<'a> {
     pub name: &'a str,
     pub definitions: &'a Definitions,
     pub sources: &'a Sources,
@@ -40,7 +41,7 @@ pub(crate) struct LandscapeDefinitions<'a> {
 
 /// The second definitions that a change adds to one landscape, or edits.
 #[derive(Default)]
-pub(crate) struct Duplicates {
+pub struct Duplicates {
     pub findings: Vec<Finding>,
     /// The number of definitions in each file that are not known to be errors.
     remaining: BTreeMap<FileId, usize>,
@@ -60,10 +61,7 @@ struct Duplicate<'a> {
 impl Duplicates {
     /// A second definition is an error. It only rules out a green verdict if the base has it too,
     /// if it may belong to another garden, or if it is identical and there is no export.
-    pub(crate) fn find(
-        landscape: LandscapeDefinitions<'_>,
-        all: &[LandscapeDefinitions<'_>],
-    ) -> Self {
+    pub fn find(landscape: LandscapeDefinitions<'_>, all: &[LandscapeDefinitions<'_>]) -> Self {
         let definitions = landscape.definitions;
         let sources = landscape.sources;
         let mut duplicates = Self::default();
@@ -105,7 +103,7 @@ impl Duplicates {
     }
 
     /// Whether a changed file has nothing but second definitions that are errors.
-    pub(crate) fn is_rejected(&self, file: FileId) -> bool {
+    pub fn is_rejected(&self, file: FileId) -> bool {
         self.remaining.get(&file) == Some(&0)
     }
 

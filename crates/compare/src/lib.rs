@@ -6,10 +6,11 @@
 //!
 //! `cpcap diff` prints the result. `ops::check` adds the new lint findings first.
 
-#[allow(missing_docs)]
-pub(crate) mod impact;
-pub(crate) mod plan;
-pub(crate) mod verdict;
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
-pub(crate) mod changed_files;
-pub(crate) mod duplicates;
+pub mod impact;
+pub mod plan;
+pub mod verdict;
+
+pub mod changed_files;
+pub mod duplicates;

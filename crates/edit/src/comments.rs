@@ -2,15 +2,15 @@
 
 use std::collections::HashMap;
 
-use crate::base::source::Span;
-use crate::base::yaml;
+use cpcap_base::source::Span;
+use cpcap_base::yaml;
 
 /// How a comment starts that is about the whole file.
 const FILE_DIRECTIVES: [&str; 5] =
     ["ignore-file", "yaml-language-server:", "yamllint disable-file", "SPDX-", "Copyright"];
 
 /// Returns the comments in `old` that are missing from `new`.
-pub(crate) fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
+pub fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
     let mut remaining: HashMap<&str, usize> = HashMap::new();
     for span in list_comments(new) {
         *remaining.entry(new[span.range()].trim_end()).or_default() += 1;

@@ -1,6 +1,11 @@
 //! Duplicates list items with their formatting. Comments describe the original and anchors must be
 //! unique, so neither is copied.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_base::text::LINE_BREAKS;
+use cpcap_base::yaml::{self, NodeId, NodeKind};
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry, block_list};
@@ -8,14 +13,9 @@ use super::layout::SourceLayout;
 use super::object::ObjectEditor;
 use super::patch::apply_edits;
 use super::scalar::quote_like;
-use crate::base::finding::Edit;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::base::text::LINE_BREAKS;
-use crate::base::yaml::{self, NodeId, NodeKind};
 
 /// A list item to copy, with its modifications.
-pub(crate) struct ItemCopy {
+pub struct ItemCopy {
     /// The original item.
     pub item: NodeId,
     /// Edits within the original that apply only to the copy.
@@ -26,7 +26,7 @@ pub(crate) struct ItemCopy {
 
 impl ObjectEditor<'_> {
     /// Inserts copies at `position` in the list at `path`.
-    pub(crate) fn insert_copies(
+    pub fn insert_copies(
         &mut self,
         path: &FieldPath,
         list: NodeId,
@@ -242,7 +242,7 @@ impl SourceLayout<'_> {
     }
 
     /// Whether a node contains an alias or a merge key.
-    pub(crate) fn uses_aliases(&self, node: NodeId) -> bool {
+    pub fn uses_aliases(&self, node: NodeId) -> bool {
         match &self.tree.node(node).kind {
             NodeKind::Alias(_) => true,
             NodeKind::Scalar { .. } => false,

@@ -1,12 +1,13 @@
 //! Converts the examples of GEP-33 and the operator guide to today's CloudProfiles.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{GROUP, ObjectKind};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{Source, Span};
+use cpcap_base::yaml::{self, NodeValue, Tree};
+
 use super::{map_to_definitions, rename_key};
-use crate::base::finding::Edit;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{GROUP, ObjectKind};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{Source, Span};
-use crate::base::yaml::{self, NodeValue, Tree};
 
 const DEFINITIONS: &str = "machineCapabilities";
 const FLAVORS: &str = "capabilityFlavors";
@@ -15,7 +16,7 @@ const DRAFT_FLAVORS: [&str; 2] = ["capabilitySets", "capabilityCombinations"];
 
 /// The edits that turn the examples in a file into CloudProfiles.
 #[derive(Default)]
-pub(crate) struct ExampleEdits {
+pub struct ExampleEdits {
     /// One for each fragment.
     pub headers: Vec<Edit>,
     /// Those that replace the draft names.
@@ -23,7 +24,7 @@ pub(crate) struct ExampleEdits {
 }
 
 impl ExampleEdits {
-    pub(crate) fn find(source: &Source) -> Self {
+    pub fn find(source: &Source) -> Self {
         let text = source.text();
         let mut edits = Self::default();
         // In a directory, a fragment is more likely a patch or a values file.
@@ -47,7 +48,7 @@ impl ExampleEdits {
     }
 
     /// Returns all edits in the order of the text.
-    pub(crate) fn combine(&self) -> Vec<Edit> {
+    pub fn combine(&self) -> Vec<Edit> {
         let mut edits = [&self.headers[..], &self.renames].concat();
         // Entries that share an anchor have the same edit.
         edits.stable_sort_by_key(|edit| edit.span);
@@ -72,7 +73,7 @@ fn has_outside_comments(text: &str, word: &str) -> bool {
     text.lines().filter_map(|line| line.split('#').next()).any(|content| content.contains(word))
 }
 
-pub(crate) fn is_draft_field(name: &str) -> bool {
+pub fn is_draft_field(name: &str) -> bool {
     name == DRAFT_DEFINITIONS || DRAFT_FLAVORS.contains(&name)
 }
 

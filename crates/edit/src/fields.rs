@@ -1,16 +1,16 @@
 //! Finds and removes a field or a list item of an object by its path.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::NodeId;
 use serde_json::json;
 
 use super::insert::replace_field;
 use super::remove::{remove_entry, remove_item_at};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Edit;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeId;
 
 /// Finds the map that holds a field. Declines aliases, whose other uses an edit would change too.
-pub(crate) fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
+pub fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
     let tree = &item.document.tree;
     path.parent()?.steps().iter().try_fold(item.object.node, |node, step| {
         step.node(tree, node).filter(|child| tree.target(*child) == *child)
@@ -18,7 +18,7 @@ pub(crate) fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<N
 }
 
 /// Removes a field together with the sections that would become empty.
-pub(crate) fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
+pub fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
     let tree = &item.document.tree;
     let map = find_owner(path, item)?;
     if tree.entries(map).nth(1).is_some() {
@@ -36,7 +36,7 @@ fn is_pool_kubelet(section: &FieldPath) -> bool {
 
 /// Removes one of several fields or list items that are all `removed`. If they leave nothing of a
 /// section, each of them gets the edit that removes it.
-pub(crate) fn remove_among(
+pub fn remove_among(
     path: &FieldPath,
     removed: &[&FieldPath],
     item: &DecodedObject<'_>,
@@ -71,7 +71,7 @@ fn is_emptied(path: &FieldPath, removed: &[&FieldPath], item: &DecodedObject<'_>
 }
 
 /// Removes the innermost list item on `path`, or the list if it has no other item.
-pub(crate) fn remove_enclosing_item(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
+pub fn remove_enclosing_item(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
     let Some(index) = path.steps().last()?.position() else {
         return remove_enclosing_item(&path.parent()?, item);
     };

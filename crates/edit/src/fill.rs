@@ -3,21 +3,21 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{AnnotationStep, NodeId, NodeKind, NodeValue, Tree, read};
 use serde_json::{Map, Value as Json};
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::SourceLayout;
 use super::patch::apply_edits;
-use crate::base::finding::Edit;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{AnnotationStep, NodeId, NodeKind, NodeValue, Tree, read};
 
 /// Sets values in a single-document text. Existing scalars are replaced, and missing keys are
 /// appended to their maps.
 ///
 /// Returns `None` if any other value would change, for example through an alias.
 #[must_use]
-pub(crate) fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String> {
+pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String> {
     let documents = read(text);
     let [document] = &documents[..] else {
         return None;

@@ -1,13 +1,13 @@
 //! Renders YAML fragments, which combine existing nodes with new values.
 
+use cpcap_base::yaml::NodeId;
 use serde_json::Value as Json;
 
 use super::layout::{SourceLayout, format_line_break};
 use super::scalar::quote_like;
-use crate::base::yaml::NodeId;
 
 /// A value to write into a document.
-pub(crate) enum Fragment {
+pub enum Fragment {
     /// An existing node, copied with its formatting.
     Node(NodeId),
     /// A new value in flow style.
@@ -22,7 +22,7 @@ pub(crate) enum Fragment {
     Commented(Vec<String>, Box<Fragment>),
 }
 
-pub(crate) enum FragmentEntry {
+pub enum FragmentEntry {
     /// An existing key and value, copied with their comments.
     Kept(NodeId, NodeId),
     Named(String, Fragment),
@@ -31,12 +31,12 @@ pub(crate) enum FragmentEntry {
 }
 
 impl FragmentEntry {
-    pub(crate) fn new(name: &str, value: Fragment) -> Self {
+    pub fn new(name: &str, value: Fragment) -> Self {
         Self::Named(name.to_owned(), value)
     }
 }
 
-pub(crate) struct FragmentItem {
+pub struct FragmentItem {
     /// The existing item whose comments are copied to this one.
     pub comment_source: Option<NodeId>,
     pub value: Fragment,
@@ -44,7 +44,7 @@ pub(crate) struct FragmentItem {
 
 impl Fragment {
     /// Switches a collection to flow style if `flow` is set.
-    pub(crate) fn flow_if(self, flow: bool) -> Self {
+    pub fn flow_if(self, flow: bool) -> Self {
         match self {
             Self::Map(pairs) if flow => Self::FlowMap(pairs),
             Self::List(items) if flow => Self::FlowList(items),
@@ -54,7 +54,7 @@ impl Fragment {
 }
 
 /// Creates a block list of new items.
-pub(crate) fn block_list(items: impl IntoIterator<Item = Fragment>) -> Fragment {
+pub fn block_list(items: impl IntoIterator<Item = Fragment>) -> Fragment {
     Fragment::List(
         items.into_iter().map(|value| FragmentItem { comment_source: None, value }).collect(),
     )
@@ -66,7 +66,7 @@ fn join_flow_members(parts: impl Iterator<Item = String>) -> String {
 
 impl SourceLayout<'_> {
     /// Returns the value that a fragment represents.
-    pub(crate) fn evaluate_fragment(&self, fragment: &Fragment) -> Json {
+    pub fn evaluate_fragment(&self, fragment: &Fragment) -> Json {
         match fragment {
             Fragment::Node(node) => self.tree.to_json(*node),
             Fragment::Flow(value) => value.clone(),
@@ -141,7 +141,7 @@ impl SourceLayout<'_> {
     }
 
     /// Renders a fragment in block style. All lines but the first are indented to `column`.
-    pub(crate) fn render_block(&self, fragment: &Fragment, column: usize) -> String {
+    pub fn render_block(&self, fragment: &Fragment, column: usize) -> String {
         match fragment {
             Fragment::Node(node) => {
                 self.reindent(self.start(*node), self.line_end(self.end(*node)), column)

@@ -1,19 +1,19 @@
 //! Writes new list items in the style of existing ones: with their key order, quotes and brackets.
 
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{NodeId, NodeKind};
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry, FragmentItem};
 use super::layout::SourceLayout;
 use super::object::ObjectEditor;
 use super::scalar::quote_like;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{NodeId, NodeKind};
 
 impl ObjectEditor<'_> {
     /// Inserts items before those at their positions in the non-empty list at `path`. Each has the
     /// style of the item at its `model`.
-    pub(crate) fn insert_imitations(
+    pub fn insert_imitations(
         &mut self,
         path: &FieldPath,
         list: NodeId,
@@ -60,7 +60,7 @@ impl ObjectEditor<'_> {
 }
 
 /// A new list item. Positions are those before the edit.
-pub(crate) struct ImitatedItem {
+pub struct ImitatedItem {
     pub position: usize,
     pub model: usize,
     pub value: Json,
@@ -107,7 +107,7 @@ impl SourceLayout<'_> {
 }
 
 /// Writes maps as blocks, and lists in brackets.
-pub(crate) fn build_plain(value: &Json) -> Fragment {
+pub fn build_plain(value: &Json) -> Fragment {
     let Json::Object(map) = value else {
         return Fragment::Flow(value.clone());
     };

@@ -1,12 +1,12 @@
 //! Inserts map entries in the style of their neighbours.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::text::{LINE_BREAKS, next_line};
+use cpcap_base::yaml::{NodeId, NodeKind, Tree};
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, format_line_break, strip_newline};
-use crate::base::finding::Edit;
-use crate::base::text::{LINE_BREAKS, next_line};
-use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 impl SourceLayout<'_> {
     /// Sets an entry. A new one follows `beside`, or replaces it if `instead` is set. Without
@@ -146,7 +146,7 @@ impl SourceLayout<'_> {
 }
 
 /// Inserts string entries at the start of a map.
-pub(crate) fn prepend_entries(
+pub fn prepend_entries(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -169,7 +169,7 @@ pub(super) fn string_entries(entries: &[(&str, &str)]) -> Vec<FragmentEntry> {
 }
 
 /// Inserts a missing entry after `previous`, which must have a single-line value.
-pub(crate) fn insert_entry_after(
+pub fn insert_entry_after(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -193,7 +193,7 @@ pub(crate) fn insert_entry_after(
 }
 
 /// Puts an entry with a value in flow style in the place of the entry `old`.
-pub(crate) fn replace_field(
+pub fn replace_field(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -209,7 +209,7 @@ pub(crate) fn replace_field(
 }
 
 /// Sets a key of a map to a value in flow style. A new key follows `beside`, if the map has that.
-pub(crate) fn set_value(
+pub fn set_value(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,

@@ -3,17 +3,18 @@
 
 use std::ops::Range;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_base::text::LINE_BREAKS;
+use cpcap_base::yaml::NodeId;
+
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, format_line_break};
 use super::object::ObjectEditor;
-use crate::base::finding::Edit;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::base::text::LINE_BREAKS;
-use crate::base::yaml::NodeId;
 
 /// One list item that replaces several.
-pub(crate) struct ItemMerge {
+pub struct ItemMerge {
     /// The item that is replaced.
     pub target: NodeId,
     /// The other items, which are removed.
@@ -25,7 +26,7 @@ pub(crate) struct ItemMerge {
 
 impl ObjectEditor<'_> {
     /// Makes an edit, and writes the comments that it would drop above `node`.
-    pub(crate) fn keep_comments(
+    pub fn keep_comments(
         &mut self,
         node: NodeId,
         edit: impl FnOnce(&mut Self) -> Option<()>,
@@ -38,7 +39,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Removes a map entry, but not its comments, which may be about the whole map.
-    pub(crate) fn remove_keeping_comments(
+    pub fn remove_keeping_comments(
         &mut self,
         path: &FieldPath,
         map: NodeId,
@@ -49,7 +50,7 @@ impl ObjectEditor<'_> {
 
     /// Replaces items of `list` with one that has their comments. The caller updates the expected
     /// value.
-    pub(crate) fn merge_items(&mut self, list: NodeId, merge: ItemMerge) -> Option<()> {
+    pub fn merge_items(&mut self, list: NodeId, merge: ItemMerge) -> Option<()> {
         let ItemMerge { target, merged, dropped, mut value } = merge;
         let layout = self.layout;
         let first = self.edits.len();
@@ -78,7 +79,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Gives the items of `value` the comments in `sources` that rendering them would not copy.
-    pub(crate) fn adopt_comments(&self, value: &mut Fragment, sources: &[NodeId]) {
+    pub fn adopt_comments(&self, value: &mut Fragment, sources: &[NodeId]) {
         let ranges = sources.iter().map(|node| self.layout.content_range(*node));
         let comments = ranges.flat_map(|range| self.find_comments(range)).collect();
         self.layout.attach_comments(value, None, comments);

@@ -1,11 +1,12 @@
 //! Detects the layout of existing text: line endings, indentation, flow style and comments.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Edit;
+use cpcap_base::source::Span;
+use cpcap_base::text::{LINE_BREAKS, detect_newline, next_line};
+use cpcap_base::yaml::{self, NodeId, NodeKind, Tree, YamlDocument};
+
 use super::scalar::quote_like;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Edit;
-use crate::base::source::Span;
-use crate::base::text::{LINE_BREAKS, detect_newline, next_line};
-use crate::base::yaml::{self, NodeId, NodeKind, Tree, YamlDocument};
 
 pub(super) fn to_lf(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
@@ -24,7 +25,7 @@ pub(super) fn strip_newline(text: &str) -> &str {
 
 /// A parsed document with its source text and style.
 #[derive(Clone, Copy)]
-pub(crate) struct SourceLayout<'a> {
+pub struct SourceLayout<'a> {
     pub text: &'a str,
     pub tree: &'a Tree<'a>,
     /// Whether new nodes use JSON syntax.
@@ -40,7 +41,7 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Detects the style of an object from the lists in its `spec`.
-    pub(crate) fn for_object(item: &'a DecodedObject<'_>) -> Self {
+    pub fn for_object(item: &'a DecodedObject<'_>) -> Self {
         let tree = &item.document.tree;
         let spec = tree.get(item.object.node, "spec");
         let lists = ["machineImages", "machineTypes", "regions"]
@@ -171,7 +172,7 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Returns the start of a node, including its anchor and tag.
-    pub(crate) fn start(&self, node: NodeId) -> usize {
+    pub fn start(&self, node: NodeId) -> usize {
         let content_start = self.tree.span(node).start;
         let anchor = self.tree.anchor(node).map_or(content_start, |anchor| anchor.span.start);
         self.tree
@@ -181,7 +182,7 @@ impl<'a> SourceLayout<'a> {
             .min(anchor) as usize
     }
 
-    pub(crate) fn end(&self, node: NodeId) -> usize {
+    pub fn end(&self, node: NodeId) -> usize {
         self.tree.span(node).end as usize
     }
 
@@ -191,7 +192,7 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Whether a node is a scalar or a flow collection.
-    pub(crate) fn is_flow(&self, node: NodeId) -> bool {
+    pub fn is_flow(&self, node: NodeId) -> bool {
         let node = self.tree.target(node);
         let collection =
             matches!(self.tree.node(node).kind, NodeKind::Mapping(_) | NodeKind::Sequence(_));
@@ -221,7 +222,7 @@ impl<'a> SourceLayout<'a> {
             .map_or(0, |eol| eol + 1)
     }
 
-    pub(crate) fn column(&self, offset: usize) -> usize {
+    pub fn column(&self, offset: usize) -> usize {
         offset - self.line_start(offset)
     }
 

@@ -5,20 +5,20 @@ use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Range;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{self, Comment, NodeId, NodeKind, YamlDocument};
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, format_line_break};
 use super::patch::apply_edits;
 use super::restored_comments::{KeptComments, restore_comments};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Edit;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::source::Span;
-use crate::base::yaml::{self, Comment, NodeId, NodeKind, YamlDocument};
 
 /// The pending edits of an object, and the value that they should produce.
-pub(crate) struct ObjectEditor<'a> {
+pub struct ObjectEditor<'a> {
     pub layout: SourceLayout<'a>,
     pub edits: Vec<Edit>,
     /// An index of `edits` for deduplication.
@@ -34,7 +34,7 @@ pub(crate) struct ObjectEditor<'a> {
 
 impl<'a> ObjectEditor<'a> {
     /// Returns `None` if the object has no `spec`.
-    pub(crate) fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
+    pub fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
         let tree = &item.document.tree;
         let root = item.object.node;
         tree.get(root, "spec")?;
@@ -78,14 +78,14 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Replaces the string at `path`, keeping its quoting style.
-    pub(crate) fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
+    pub fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
         self.push(self.layout.replace_string(node, value));
         *self.expected_at(path)? = value.into();
         Some(())
     }
 
     /// Returns the expected value at a path.
-    pub(crate) fn expected_at(&mut self, path: &FieldPath) -> Option<&mut Json> {
+    pub fn expected_at(&mut self, path: &FieldPath) -> Option<&mut Json> {
         path.steps().iter().try_fold(&mut self.expected, |value, step| match step {
             PathStep::Index(index) => value.get_mut(*index),
             PathStep::Name(name) => value.get_mut(&**name),
@@ -94,7 +94,7 @@ impl<'a> ObjectEditor<'a> {
 
     /// Sets an entry of the map at `path`. A new entry follows `beside`, or replaces it if
     /// `instead` is set. Without `beside`, it is appended.
-    pub(crate) fn set(
+    pub fn set(
         &mut self,
         path: &FieldPath,
         map: NodeId,
@@ -115,7 +115,7 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Sets an entry. A new one precedes the first of the `before` keys and its comments.
-    pub(crate) fn set_before(
+    pub fn set_before(
         &mut self,
         path: &FieldPath,
         map: NodeId,
@@ -141,7 +141,7 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Removes a map entry. Fails if it is inherited through a merge key.
-    pub(crate) fn remove(&mut self, path: &FieldPath, map: NodeId, name: &str) -> Option<()> {
+    pub fn remove(&mut self, path: &FieldPath, map: NodeId, name: &str) -> Option<()> {
         let layout = self.layout;
         let map = layout.tree.target(map);
         if layout.tree.get(map, name).is_none() {
@@ -174,13 +174,13 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Removes a list item and its comments. The caller updates the expected value.
-    pub(crate) fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
+    pub fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
         self.push(Edit::deletion(self.layout.item_removal_span(list, item)?));
         Some(())
     }
 
     /// Removes some, but not all items of a list. `indices` is sorted.
-    pub(crate) fn remove_items(&mut self, list: NodeId, mut indices: &[usize]) -> Option<()> {
+    pub fn remove_items(&mut self, list: NodeId, mut indices: &[usize]) -> Option<()> {
         let leading = indices.iter().enumerate().take_while(|(rank, index)| rank == *index).count();
         if leading > 1
             && let Some(span) = self.layout.leading_items_span(list, leading)
@@ -195,7 +195,7 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Applies and verifies the edits.
-    pub(crate) fn finish(&self) -> Option<String> {
+    pub fn finish(&self) -> Option<String> {
         finish_all(std::slice::from_ref(self))
     }
 
@@ -210,7 +210,7 @@ impl<'a> ObjectEditor<'a> {
     }
 
     /// Serializes an entry from scratch, discarding its formatting and pending edits.
-    pub(crate) fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
+    pub fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
         let layout = self.layout;
         let (key, old) = self.layout.own_entry(map, name)?;
         let start = layout.end(key);
@@ -236,7 +236,7 @@ impl<'a> ObjectEditor<'a> {
 
 /// Applies the edits of several objects in one file. Returns `None` unless each has its expected
 /// value and everything else is unchanged.
-pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
+pub fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     let text = editors.first()?.layout.text;
     let edits = editors.iter().flat_map(|editor| &editor.edits);
     let edited = apply_edits(text, edits.clone().cloned().collect())?;

@@ -1,8 +1,8 @@
 //! Applies a set of text edits, and maps offsets from the old text to the new one.
 
-use crate::base::finding::Edit;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
+use cpcap_base::finding::Edit;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
 
 /// A sorted set of non-overlapping edits to one text.
 #[derive(Clone, Debug, Default)]
@@ -51,7 +51,7 @@ impl<'e> Patch<'e> {
 
     /// Maps an offset to the new text. A deleted byte maps to the next surviving one.
     #[must_use]
-    pub(crate) fn moved(&self, offset: u32) -> u32 {
+    pub fn moved(&self, offset: u32) -> u32 {
         let before = self.edits.partition_point(|edit| {
             edit.span.start < offset || (edit.span.start == offset && edit.span.is_empty())
         });
@@ -63,7 +63,6 @@ impl<'e> Patch<'e> {
     }
 
     /// Maps a non-empty, unedited span to the new text.
-    #[must_use]
     pub(crate) fn moved_span(&self, span: Span) -> Span {
         let start = self.moved(span.start);
         Span::new(start as usize, start as usize + span.len())
@@ -82,7 +81,7 @@ impl<'e> Patch<'e> {
 
     /// Returns the range of an edit's replacement in the new text.
     #[must_use]
-    pub(crate) fn written_for(&self, edit: Span) -> (u32, u32) {
+    pub fn written_for(&self, edit: Span) -> (u32, u32) {
         let end = self.moved(edit.end);
         let index = self.edits.partition_point(|other| other.span < edit);
         let text = self.edits.get(index).map_or(0, |edit| Span::at(edit.text.len()).start);
@@ -90,7 +89,6 @@ impl<'e> Patch<'e> {
     }
 
     /// Returns the spans of all replacements in the new text.
-    #[must_use]
     pub(crate) fn written(&self) -> Vec<Span> {
         let mut before = 0;
         let span = |(edit, after): (&&Edit, &i64)| {
@@ -120,7 +118,7 @@ pub(crate) fn apply_edits(text: &str, mut edits: Vec<Edit>) -> Option<String> {
 }
 
 /// Whether two edits conflict. Adjacent edits only conflict if one is an insertion.
-pub(crate) fn spans_conflict(a: Span, b: Span) -> bool {
+pub fn spans_conflict(a: Span, b: Span) -> bool {
     if a.is_empty() || b.is_empty() {
         a.start <= b.end && b.start <= a.end
     } else {

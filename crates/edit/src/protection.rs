@@ -1,13 +1,14 @@
 //! Recognizes the files that cpcap does not edit, because it cannot tell what an edit would do.
 
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::base::source::{FileId, Sources};
-use crate::base::yaml;
-use crate::edit::transfer::input_files;
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_base::source::{FileId, Sources};
+use cpcap_base::yaml;
+
+use crate::transfer::input_files;
 
 /// Why a file is not written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Protection {
+pub enum Protection {
     /// SOPS has a checksum of the values, and ties each ciphertext to the keys above it.
     Sops,
     /// No render verifies the edit. This line has the first placeholder.
@@ -15,13 +16,13 @@ pub(crate) enum Protection {
 }
 
 impl Protection {
-    pub(crate) fn find(sources: &Sources, file: FileId) -> Option<Self> {
+    pub fn find(sources: &Sources, file: FileId) -> Option<Self> {
         let protection = Self::find_in_text(sources, file)?;
         (protection == Self::Sops || !is_rendered(sources, file)).then_some(protection)
     }
 
     /// Like [`Self::find`], for a file that no landscape renders.
-    pub(crate) fn find_in_text(sources: &Sources, file: FileId) -> Option<Self> {
+    pub fn find_in_text(sources: &Sources, file: FileId) -> Option<Self> {
         if yaml::has_sops_metadata(sources.get(file).text()) {
             Some(Self::Sops)
         } else {
@@ -29,7 +30,7 @@ impl Protection {
         }
     }
 
-    pub(crate) fn describe(self) -> &'static str {
+    pub fn describe(self) -> &'static str {
         match self {
             Self::Sops => "it has SOPS metadata, and might no longer be decrypted after an edit",
             Self::Template { .. } => "it is an unrendered template, so the edit cannot be verified",

@@ -1,17 +1,18 @@
 //! Removes list items and map entries.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::source::Span;
+use cpcap_base::text::{LINE_BREAKS, next_line};
+use cpcap_base::yaml::{NodeId, NodeKind, Tree};
+
 use super::comments::is_file_comment;
 use super::layout::{SourceLayout, strip_newline};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Edit;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::source::Span;
-use crate::base::text::{LINE_BREAKS, next_line};
-use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 /// Removes a list item, given the spans of all items. Declines for the only item, for unusual
 /// layouts, and if an anchor or a comment would be lost.
-pub(crate) fn remove_list_item(text: &str, items: &[Span], index: usize) -> Option<Edit> {
+pub fn remove_list_item(text: &str, items: &[Span], index: usize) -> Option<Edit> {
     let item = *items.get(index)?;
     if items.len() < 2 || item.is_empty() || !is_self_contained(text.get(item.range())?) {
         return None;
@@ -135,7 +136,7 @@ const MAX_COMPARISONS: usize = 1000;
 
 /// Removes the innermost list item on `path` if it is identical to an earlier one. The item must
 /// contain `finding_span`, because the path may refer to a defaulted or merged object.
-pub(crate) fn remove_duplicate_item(
+pub fn remove_duplicate_item(
     item: &DecodedObject<'_>,
     path: &FieldPath,
     finding_span: Span,
@@ -192,7 +193,7 @@ fn is_same(tree: &Tree<'_>, a: NodeId, b: NodeId) -> bool {
 
 /// Removes a map entry. Declines for the only entry, for one that follows a list dash, and if an
 /// anchor or a comment would be lost.
-pub(crate) fn remove_entry(tree: &Tree<'_>, text: &str, map: NodeId, key: NodeId) -> Option<Edit> {
+pub fn remove_entry(tree: &Tree<'_>, text: &str, map: NodeId, key: NodeId) -> Option<Edit> {
     let layout = SourceLayout::for_collection(tree, text, map);
     let span = layout.entry_removal_span(map, key)?;
     let removed = text.get(span.range())?;
@@ -206,7 +207,7 @@ pub(crate) fn remove_entry(tree: &Tree<'_>, text: &str, map: NodeId, key: NodeId
 }
 
 /// Like [`remove_entry`], but finds the entry by the span of its key. Declines for alias values.
-pub(crate) fn remove_entry_at(tree: &Tree<'_>, text: &str, key_span: Span) -> Option<Edit> {
+pub fn remove_entry_at(tree: &Tree<'_>, text: &str, key_span: Span) -> Option<Edit> {
     let starts_before = |node: &NodeId| tree.span(*node).start <= key_span.start;
     let mut node = tree.root()?;
     loop {
@@ -273,7 +274,7 @@ mod tests {
 
     fn without_entry(text: &str, key: &str) -> Option<String> {
         let start = text.find(key).unwrap();
-        let documents = crate::base::yaml::read(text);
+        let documents = cpcap_base::yaml::read(text);
         let edit = remove_entry_at(&documents[0].tree, text, Span::new(start, start + key.len()))?;
         let mut text = text.to_owned();
         text.replace_range(edit.span.range(), &edit.text);

@@ -2,17 +2,17 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::line_diff::diff_lines;
+use cpcap_base::text::{LINE_BREAKS, detect_newline};
+use cpcap_base::yaml;
 use serde_json::Value;
 use similar::ChangeTag;
 
 use super::comments::{is_file_comment, list_comments};
-use crate::base::line_diff::diff_lines;
-use crate::base::text::{LINE_BREAKS, detect_newline};
-use crate::base::yaml;
 
 /// Which of the dropped comments are written back.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum KeptComments {
+pub enum KeptComments {
     /// Those for the whole file, and entries that are commented out. Others go with their entry.
     #[default]
     Unrelated,

@@ -1,12 +1,13 @@
 //! Renames keys and changes the nesting of nodes, keeping comments in place. Each function returns
 //! `None` if the layout does not allow the edit.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::text::{LINE_BREAKS, next_line};
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+
 use super::fragment::{Fragment, FragmentEntry};
 use super::insert::string_entries;
 use super::layout::{SourceLayout, format_line_break};
-use crate::base::finding::Edit;
-use crate::base::text::{LINE_BREAKS, next_line};
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 fn is_scalar(tree: &Tree<'_>, node: NodeId) -> bool {
     matches!(tree.node(node).kind, NodeKind::Scalar { .. })
@@ -19,12 +20,12 @@ fn line_starts(text: &str, start: usize, end: usize) -> impl Iterator<Item = usi
 }
 
 /// Renames a key, keeping its quotes.
-pub(crate) fn rename_key(tree: &Tree<'_>, text: &str, key: NodeId, name: &str) -> Option<Edit> {
+pub fn rename_key(tree: &Tree<'_>, text: &str, key: NodeId, name: &str) -> Option<Edit> {
     is_scalar(tree, key).then(|| SourceLayout::new(text, tree, false).replace_string(key, name))
 }
 
 /// Turns `{a: [b]}` into `[{name: a, values: [b]}]`.
-pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Option<Vec<Edit>> {
+pub fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Option<Vec<Edit>> {
     let layout = SourceLayout::for_collection(tree, text, map);
     let pairs = layout.pairs(map);
     let last = pairs.last()?.1;
@@ -66,7 +67,7 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
 }
 
 /// Turns `[a]` into `[{field: a}]`.
-pub(crate) fn names_to_objects(
+pub fn names_to_objects(
     tree: &Tree<'_>,
     text: &str,
     list: NodeId,
@@ -93,7 +94,7 @@ pub(crate) fn names_to_objects(
 }
 
 /// Replaces a string value in `map` with a flow map that has `fields`, and the string as `name`.
-pub(crate) fn scalar_to_reference(
+pub fn scalar_to_reference(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -116,7 +117,7 @@ pub(crate) fn scalar_to_reference(
 }
 
 /// Moves a single-line scalar in a block map to `parent.name`.
-pub(crate) fn nest_scalar(
+pub fn nest_scalar(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -137,7 +138,7 @@ pub(crate) fn nest_scalar(
 }
 
 /// Moves consecutive entries of a map below a new key.
-pub(crate) fn nest_entries(
+pub fn nest_entries(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -161,7 +162,7 @@ pub(crate) fn nest_entries(
 }
 
 /// Replaces a map whose only entry is `key` with that entry's value, the map `inner`.
-pub(crate) fn unnest_entry(
+pub fn unnest_entry(
     tree: &Tree<'_>,
     text: &str,
     map: NodeId,
@@ -205,8 +206,9 @@ pub(crate) fn unnest_entry(
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use cpcap_base::yaml::YamlDocument;
+
     use super::*;
-    use crate::base::yaml::YamlDocument;
 
     /// Applies edits that a function makes for the entry `a` of the root map; none when it makes
     /// none.
@@ -214,7 +216,7 @@ mod tests {
         text: &str,
         edits: impl Fn(&Tree<'_>, NodeId, (NodeId, NodeId)) -> Option<Vec<Edit>>,
     ) -> Option<String> {
-        let documents: Vec<YamlDocument<'_>> = crate::base::yaml::read(text);
+        let documents: Vec<YamlDocument<'_>> = cpcap_base::yaml::read(text);
         let tree = &documents[0].tree;
         let entry = tree.get(tree.root().unwrap(), "a").unwrap();
         let mut out = text.to_owned();
@@ -265,12 +267,7 @@ mod tests {
     fn prepends_entries() {
         let added = |text: &str| {
             rewritten(text, |tree, map, _| {
-                Some(vec![crate::edit::prepend_entries(
-                    tree,
-                    text,
-                    map,
-                    &[("x", "1/y"), ("z", "w")],
-                )?])
+                Some(vec![crate::prepend_entries(tree, text, map, &[("x", "1/y"), ("z", "w")])?])
             })
         };
         assert_eq!(added("# c\na: 1\n").unwrap(), "# c\nx: 1/y\nz: w\na: 1\n");
@@ -278,7 +275,7 @@ mod tests {
         assert_eq!(added("{\"a\": 1}").unwrap(), "{\"x\": \"1/y\", \"z\": \"w\", \"a\": 1}");
         let inner = |text: &str| {
             rewritten(text, |tree, _, (_, value)| {
-                Some(vec![crate::edit::prepend_entries(tree, text, value, &[("x", "v")])?])
+                Some(vec![crate::prepend_entries(tree, text, value, &[("x", "v")])?])
             })
         };
         assert_eq!(inner("a:\r\n  b: 1\r\n").unwrap(), "a:\r\n  x: v\r\n  b: 1\r\n");
@@ -298,7 +295,7 @@ mod tests {
         assert_eq!(moved("a:\n  b: 1\n"), None);
         let removed = |text: &str| {
             rewritten(text, |tree, map, (key, _)| {
-                Some(vec![crate::edit::remove_entry(tree, text, map, key)?])
+                Some(vec![crate::remove_entry(tree, text, map, key)?])
             })
         };
         assert_eq!(removed("a: 1 # c\nb: 2\n").unwrap(), "b: 2\n");

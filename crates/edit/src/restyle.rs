@@ -1,16 +1,16 @@
 //! Rewrites a list item whose structure changes, in the style of the original.
 
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::{NodeId, NodeKind};
 use serde_json::Value as Json;
 
 use super::fragment::{Fragment, FragmentEntry, block_list};
 use super::layout::SourceLayout;
 use super::object::ObjectEditor;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::{NodeId, NodeKind};
 
 impl ObjectEditor<'_> {
     /// Replaces all edits with one that writes the expected value of the list item at `path`.
-    pub(crate) fn rewrite_item(&mut self, path: &FieldPath, item: NodeId) -> Option<()> {
+    pub fn rewrite_item(&mut self, path: &FieldPath, item: NodeId) -> Option<()> {
         let layout = self.layout;
         let fragment = layout.style_like(item, self.expected_at(path)?);
         self.edits.clear();

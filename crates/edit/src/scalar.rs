@@ -1,9 +1,9 @@
 //! Quotes and replaces scalars.
 
-use crate::base::finding::Edit;
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::base::yaml;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+use cpcap_base::yaml;
 
 /// Words that YAML 1.1 parsers read as a boolean or null.
 const TYPED_WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
@@ -21,7 +21,7 @@ fn needs_quotes(text: &str) -> bool {
 }
 
 /// Renders a string in the quoting style of the scalar `existing`, adding quotes if required.
-pub(crate) fn quote_like(existing: &str, json: bool, text: &str) -> String {
+pub fn quote_like(existing: &str, json: bool, text: &str) -> String {
     if existing.starts_with('\'') && text.chars().all(|c| c.is_ascii_graphic() && c != '\'') {
         format!("'{text}'")
     } else if json || existing.starts_with('"') || needs_quotes(text) {
@@ -32,13 +32,13 @@ pub(crate) fn quote_like(existing: &str, json: bool, text: &str) -> String {
 }
 
 /// Whether a name consists of letters, digits, `.`, `_` and `-`. Fixes only suggest such names.
-pub(crate) fn is_simple_name(text: &str) -> bool {
+pub fn is_simple_name(text: &str) -> bool {
     !text.is_empty()
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }
 
 /// Replaces a scalar if `new` is a simple name.
-pub(crate) fn replace_name(text: &str, span: Span, old: &str, new: &str) -> Option<Edit> {
+pub fn replace_name(text: &str, span: Span, old: &str, new: &str) -> Option<Edit> {
     if !is_simple_name(new) {
         return None;
     }
@@ -46,7 +46,7 @@ pub(crate) fn replace_name(text: &str, span: Span, old: &str, new: &str) -> Opti
 }
 
 /// Returns the span inside a scalar's quotes, or `None` if it uses escapes, a tag or an alias.
-pub(crate) fn content_span(text: &str, value: Spanned<&str>) -> Option<Span> {
+pub fn content_span(text: &str, value: Spanned<&str>) -> Option<Span> {
     let raw = text.get(value.span.range())?;
     let range = value.span.range();
     if raw == value.value {
@@ -57,7 +57,7 @@ pub(crate) fn content_span(text: &str, value: Spanned<&str>) -> Option<Span> {
 }
 
 /// Replaces a scalar, keeping its quoting style if possible.
-pub(crate) fn replace_scalar(text: &str, value: Spanned<&str>, new: &str) -> Option<Edit> {
+pub fn replace_scalar(text: &str, value: Spanned<&str>, new: &str) -> Option<Edit> {
     let content = content_span(text, value)?;
     let old = text.get(value.span.range())?;
     let rendered = quote_like(old, false, new);

@@ -2,15 +2,14 @@
 
 use std::ops::Range;
 
+use cpcap_base::line_diff::{DiffLine, diff_lines};
+use cpcap_base::secrets::{SecretSpans, find_unknown_values};
+use cpcap_base::source::Source;
 use similar::ChangeTag;
-
-use crate::base::line_diff::{DiffLine, diff_lines};
-use crate::base::secrets::{SecretSpans, find_unknown_values};
-use crate::base::source::Source;
 
 const CONTEXT_LINES: usize = 3;
 
-pub(crate) struct UnifiedDiff {
+pub struct UnifiedDiff {
     /// The hunks, without the file header.
     pub hunks: String,
     /// Whether a hunk ends without context before the end of the file, which `git apply` accepts
@@ -22,7 +21,7 @@ pub(crate) struct UnifiedDiff {
 
 /// Compares a file with its new text. The context of a hunk stops at each line with a value to
 /// hide, because a masked line would not apply.
-pub(crate) fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
+pub fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
     let mut old_secrecy = classify_lines(source, source.text()).into_iter();
     let mut new_secrecy = classify_lines(source, new).into_iter();
     let [old, new] =

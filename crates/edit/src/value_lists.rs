@@ -1,12 +1,12 @@
 //! Changes the values of a list, so that each comment stays with its value or goes with it.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::text::LINE_BREAKS;
+use cpcap_base::yaml::{NodeId, NodeKind};
 use serde_json::Value as Json;
 
 use super::fragment::Fragment;
 use super::layout::{SourceLayout, format_line_break, strip_newline, to_lf};
-use crate::base::finding::Edit;
-use crate::base::text::LINE_BREAKS;
-use crate::base::yaml::{NodeId, NodeKind};
 
 /// The comments of one item of a flow list.
 #[derive(Clone, Default)]
@@ -21,7 +21,7 @@ fn find_comment(line: &str) -> Option<&str> {
 
 impl SourceLayout<'_> {
     /// Whether a node is an alias, or has one. An edit within it would reach other places.
-    pub(crate) fn is_shared(&self, node: NodeId) -> bool {
+    pub fn is_shared(&self, node: NodeId) -> bool {
         let tree = self.tree;
         tree.target(node) != node
             || tree.anchor(node).is_some()

@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{self, NodeId, NodeKind, NodeValue, Tree, YamlDocument};
+
 use super::patch::Patch;
-use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
 /// Whether the new text differs from the old one only where the edits are.
 #[must_use]
-pub(crate) fn is_kept(
+pub fn is_kept(
     old_text: &str,
     old: &[YamlDocument<'_>],
     patch: &Patch<'_>,

@@ -10,14 +10,14 @@ pub(crate) const USUAL_SERVICE_RANGE: &str = "100.64.0.0/13";
 
 /// An address range. IPv4 ranges are stored as IPv4-mapped addresses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Cidr {
+pub struct Cidr {
     pub first: u128,
     pub last: u128,
     pub has_host_bits: bool,
 }
 
 impl Cidr {
-    pub(crate) fn parse(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         let (address, prefix) =
             text.split_once('/').filter(|(_, prefix)| !prefix.starts_with('+'))?;
         let prefix = u32::from(prefix.parse::<u8>().ok()?);
@@ -41,16 +41,16 @@ impl Cidr {
         self.ipv4().is_some()
     }
 
-    pub(crate) fn prefix_length(self) -> u32 {
+    pub fn prefix_length(self) -> u32 {
         (self.first ^ self.last).leading_zeros() - if self.is_ipv4() { 96 } else { 0 }
     }
 
-    pub(crate) fn contains(self, other: Self) -> bool {
+    pub fn contains(self, other: Self) -> bool {
         self.is_ipv4() == other.is_ipv4() && self.first <= other.first && other.last <= self.last
     }
 
     /// A sort key with which a range precedes those that it contains.
-    pub(crate) fn outermost_first(self) -> (u128, u128) {
+    pub fn outermost_first(self) -> (u128, u128) {
         (self.first, !self.last)
     }
 
@@ -60,10 +60,10 @@ impl Cidr {
 }
 
 /// The addresses of several ranges, as sorted intervals that do not touch each other.
-pub(crate) struct CidrSet(Vec<(bool, u128, u128)>);
+pub struct CidrSet(Vec<(bool, u128, u128)>);
 
 impl CidrSet {
-    pub(crate) fn contains(&self, range: Cidr) -> bool {
+    pub fn contains(&self, range: Cidr) -> bool {
         let start = (range.is_ipv4(), range.first);
         let count = self.0.partition_point(|&(is_ipv4, first, _)| (is_ipv4, first) <= start);
         self.0[..count]

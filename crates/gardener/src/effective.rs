@@ -2,11 +2,12 @@
 //! (`docs/gardener/cloudprofile.md#canonicalization`). Pruning of inactive versions is in `merge`,
 //! because it is shared with NamespacedCloudProfiles.
 
-use crate::base::model::cloudprofile::{CloudProfile, Cri};
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
-use crate::gardener::merge::{
+use cpcap_base::model::cloudprofile::{CloudProfile, Cri};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+
+use crate::capability::{ARCHITECTURE, Vocabulary, architecture};
+use crate::merge::{
     self, DEFAULT_ARCHITECTURE, architecture_flavor, architecture_only, versions_mut,
 };
 
@@ -116,29 +117,23 @@ fn remove_capabilities(profile: &mut CloudProfile<'_>) {
 
 #[cfg(test)]
 mod tests {
+    use cpcap_base::model::cloudprofile::Capability;
+    use cpcap_base::model::cursor::Cursor;
+    use cpcap_base::model::time::Time;
+    use cpcap_base::yaml;
+
     use super::*;
-    use crate::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-    use crate::base::model::cloudprofile::Capability;
-    use crate::base::model::time::Time;
-    use crate::base::source::{Source, Sources};
 
     /// Applies `change` to a CloudProfile `spec` and formats the result: `architectures | flavors`
     /// for each version, then `architecture | capabilities` for each machine type.
     fn after(spec: &str, change: impl FnOnce(&mut CloudProfile<'_>)) -> String {
-        let mut sources = Sources::default();
         let text = format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
              x}}\nspec:\n{spec}"
         );
-        let input = [InputFile { file: sources.add(Source::new("x.yaml", text)), fault: None }];
-        let files = parse_files(&sources, &input);
-        let landscape = Landscape::new(&files);
-        let Some(ObjectSpec::CloudProfile(profile)) =
-            landscape.items.first().map(|item| &item.body)
-        else {
-            return "no profile".to_owned();
-        };
-        let mut profile = profile.as_ref().clone();
+        let documents = yaml::read(&text);
+        let tree = &documents[0].tree;
+        let mut profile = CloudProfile::read(Cursor::new(tree, &text, tree.root().unwrap()));
         change(&mut profile);
         let values = |values: &[Spanned<&str>]| {
             values.iter().map(|value| value.value).collect::<Vec<_>>().join(",")

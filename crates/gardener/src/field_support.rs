@@ -16,23 +16,24 @@
 //! A field is misplaced if an enclosing or adjacent object has a field of that name which accepts
 //! the value. In an extension's configuration, and after 1.156, a misplaced field may be new too.
 
-use crate::base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema::{self, Shape, Type};
-use crate::base::model::shape::{ShapeKind, ShapeProblem, has_shape};
-use crate::base::model::spelling::near_miss;
-use crate::base::release::{GardenerRelease, ReleaseEffect};
-use crate::base::source::Span;
-use crate::base::yaml::{MappingEntry, NodeValue};
-use crate::gardener::misplaced_fields::{LocatedField, TypedPath, find_adjacent_field};
-use crate::gardener::release_fields::find_field_change;
-use crate::gardener::renamed_fields::find_rename;
+use cpcap_base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::schema::{self, Shape, Type};
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem, has_shape};
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::release::{GardenerRelease, ReleaseEffect};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{MappingEntry, NodeValue};
+
+use crate::misplaced_fields::{LocatedField, TypedPath, find_adjacent_field};
+use crate::release_fields::find_field_change;
+use crate::renamed_fields::find_rename;
 
 /// A part of an object that one component decodes.
 #[derive(Clone, Debug)]
-pub(crate) struct DecodedSection {
+pub struct DecodedSection {
     pub path: FieldPath,
     pub schema: &'static Type,
     /// `None` for the whole object, which the API server decodes.
@@ -40,12 +41,12 @@ pub(crate) struct DecodedSection {
 }
 
 impl DecodedSection {
-    pub(crate) fn whole_object(kind: ObjectKind) -> Option<Self> {
+    pub fn whole_object(kind: ObjectKind) -> Option<Self> {
         Some(Self { path: FieldPath::ROOT, schema: schema::root(kind.as_str())?, extension: None })
     }
 
     /// Names the component and the version whose fields cpcap knows.
-    pub(crate) fn describe_version(&self) -> String {
+    pub fn describe_version(&self) -> String {
         self.extension.map_or_else(
             || format!("Gardener {}", GardenerRelease::NEWEST),
             schema::extensions::describe_version,
@@ -53,7 +54,7 @@ impl DecodedSection {
     }
 
     /// Returns the field if `problem`, whose path starts at the object, is an unknown one.
-    pub(crate) fn to_unknown_field(&self, problem: &ShapeProblem) -> Option<UnknownField> {
+    pub fn to_unknown_field(&self, problem: &ShapeProblem) -> Option<UnknownField> {
         let ShapeKind::UnknownField { owner, is_one_of_many, .. } = problem.kind else {
             return None;
         };
@@ -69,7 +70,7 @@ impl DecodedSection {
 
 /// A field that the schema of its section lacks.
 #[derive(Clone, Debug)]
-pub(crate) struct UnknownField {
+pub struct UnknownField {
     pub section: DecodedSection,
     /// The path from the root of the object.
     pub path: FieldPath,
@@ -81,12 +82,12 @@ pub(crate) struct UnknownField {
 }
 
 impl UnknownField {
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         self.path.last_name()
     }
 
     /// The names of the fields that may stand next to this one.
-    pub(crate) fn known_siblings(&self) -> impl Iterator<Item = &'static str> + use<> {
+    pub fn known_siblings(&self) -> impl Iterator<Item = &'static str> + use<> {
         let owner = self.list_owners().and_then(|mut owners| owners.pop());
         let fields = owner.map_or(&[][..], |owner| owner.object_type.fields);
         fields.iter().map(|field| field.name)
@@ -112,7 +113,7 @@ impl UnknownField {
     }
 
     /// Whether the field is close enough to take the place of a missing one at `path`.
-    pub(crate) fn may_replace(&self, path: &FieldPath) -> bool {
+    pub fn may_replace(&self, path: &FieldPath) -> bool {
         let parent = self.path.parent().unwrap_or_default();
         path.below(&parent).is_some_and(|rest| rest.len() == 1 || parent != self.section.path)
     }
@@ -142,7 +143,7 @@ impl UnknownField {
 
 /// What is known about an unknown field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FieldSupport {
+pub enum FieldSupport {
     /// The settings declare it, or a stored object has it.
     Confirmed,
     /// The selected release may be newer than cpcap's tables.
@@ -154,7 +155,7 @@ pub(crate) enum FieldSupport {
 
 /// Classifies the unknown fields of one object.
 #[derive(Clone, Copy)]
-pub(crate) struct FieldClassifier<'a> {
+pub struct FieldClassifier<'a> {
     pub kind: ObjectKind,
     pub object: Cursor<'a>,
     pub release: GardenerRelease,
@@ -162,7 +163,7 @@ pub(crate) struct FieldClassifier<'a> {
 }
 
 impl FieldClassifier<'_> {
-    pub(crate) fn classify(&self, field: &UnknownField) -> FieldSupport {
+    pub fn classify(&self, field: &UnknownField) -> FieldSupport {
         let names = field.path.steps().iter().filter_map(PathStep::name);
         let names = names.flat_map(|name| name.split('.'));
         if self.evidence.is_declared(self.kind.as_str(), &names) {
@@ -203,11 +204,7 @@ impl FieldClassifier<'_> {
     }
 
     /// Removes the unknown fields that the garden has, or may have, from the problems of a section.
-    pub(crate) fn retain_rejected(
-        &self,
-        section: &DecodedSection,
-        problems: &mut Vec<ShapeProblem>,
-    ) {
+    pub fn retain_rejected(&self, section: &DecodedSection, problems: &mut Vec<ShapeProblem>) {
         problems.retain(|problem| {
             let field = section.to_unknown_field(problem);
             field.is_none_or(|field| self.classify(&field) == FieldSupport::Rejected)
@@ -215,7 +212,7 @@ impl FieldClassifier<'_> {
     }
 
     /// Explains how to get a rejected field accepted, unless it is evidently a mistake.
-    pub(crate) fn describe_workaround(&self, field: &UnknownField) -> Option<String> {
+    pub fn describe_workaround(&self, field: &UnknownField) -> Option<String> {
         let is_newer = self.may_be_newer(field);
         let is_declarable = field.has_plausible_name()
             && ["spec", "status"]
@@ -238,7 +235,7 @@ impl FieldClassifier<'_> {
     }
 
     /// Returns the path of a known field nearby that has the same name and accepts the value.
-    pub(crate) fn find_intended_path(&self, field: &UnknownField) -> Option<FieldPath> {
+    pub fn find_intended_path(&self, field: &UnknownField) -> Option<FieldPath> {
         if field.is_one_of_many {
             return None;
         }
@@ -297,7 +294,7 @@ impl FieldClassifier<'_> {
 }
 
 /// Joins advice about a field with its [workaround](FieldClassifier::describe_workaround).
-pub(crate) fn join_advice(advice: Option<String>, workaround: Option<String>) -> Option<String> {
+pub fn join_advice(advice: Option<String>, workaround: Option<String>) -> Option<String> {
     match (advice, workaround) {
         (Some(advice), Some(workaround)) if advice.ends_with('?') => {
             Some(format!("{advice} Or, {workaround}"))

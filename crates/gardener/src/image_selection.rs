@@ -4,16 +4,17 @@
 //! region, so its result can differ from the flavor that the profile prefers. This module answers for
 //! one worker pool, and `flavor_map` for all machine types and regions.
 
-use crate::base::model::schema::extensions::azure;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::{CapabilityRow, SelectionOutcome, WorkerRequirements};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{Artifact, Catalog, MissingArtifact};
+use cpcap_base::model::schema::extensions::azure;
+use cpcap_base::model::shoot::{Shoot, Worker};
+
+use crate::capability::{CapabilityRow, SelectionOutcome, WorkerRequirements};
+use crate::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::provider::lookup::{Artifact, Catalog, MissingArtifact};
 
 /// The two parts of a profile that determine an image.
 #[derive(Clone, Copy)]
-pub(crate) struct ImageSelector<'s, 't> {
+pub struct ImageSelector<'s, 't> {
     pub matcher: &'s Matcher<'s, 't>,
     /// `None` if the provider or its `providerConfig` is not known.
     pub catalog: Option<&'s Catalog<'s, 't>>,
@@ -21,7 +22,7 @@ pub(crate) struct ImageSelector<'s, 't> {
 
 /// The settings of a worker pool that affect its image, apart from the machine type and version.
 #[derive(Clone, Copy)]
-pub(crate) struct PoolPlacement<'r, 't> {
+pub struct PoolPlacement<'r, 't> {
     pub region: &'r str,
     pub architecture: &'t str,
     pub requirements: WorkerRequirements,
@@ -30,7 +31,7 @@ pub(crate) struct PoolPlacement<'r, 't> {
 }
 
 /// The image of a worker pool.
-pub(crate) struct RegionalImage<'t> {
+pub struct RegionalImage<'t> {
     /// Whether the version is compatible with the machine type, in whichever region.
     pub is_compatible: bool,
     /// The flavor that the pool gets, as an index into `spec.machineImages`. Without a provider
@@ -44,7 +45,7 @@ pub(crate) struct RegionalImage<'t> {
 
 /// A flavor that is used because the region has no provider image for the preferred one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Fallback {
+pub struct Fallback {
     pub preferred: usize,
     pub used: usize,
 }
@@ -65,7 +66,7 @@ impl Fallback {
 
 impl<'t> PoolPlacement<'t, 't> {
     /// Describes a pool of a defaulted Shoot.
-    pub(crate) fn for_worker(shoot: &Shoot<'t>, worker: &Worker<'t>) -> Self {
+    pub fn for_worker(shoot: &Shoot<'t>, worker: &Worker<'t>) -> Self {
         Self {
             region: *shoot.region,
             architecture: worker.architecture.unwrap_or_default(),
@@ -85,7 +86,7 @@ impl<'t> PoolPlacement<'t, 't> {
 
 impl<'t> ImageSelector<'_, 't> {
     /// Selects the image of a worker pool.
-    pub(crate) fn select(
+    pub fn select(
         self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
@@ -121,7 +122,7 @@ impl<'t> ImageSelector<'_, 't> {
 
     /// Selects the image of a pool that has the architecture of its machine type, and no
     /// requirements beyond those of the matcher.
-    pub(crate) fn select_in_region(
+    pub fn select_in_region(
         self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,

@@ -1,26 +1,24 @@
 //! Gardener's behaviour as pure functions that return typed reasons.
 
-pub(crate) mod apply;
-#[doc(hidden)]
-pub(crate) mod capability;
-pub(crate) mod cidr;
-pub(crate) mod effective;
-pub(crate) mod field_support;
-pub(crate) mod flavor_map;
-pub(crate) mod hardware;
-pub(crate) mod image_selection;
-#[allow(missing_docs)]
-pub(crate) mod maintenance;
-pub(crate) mod matching;
-#[doc(hidden)]
-pub(crate) mod merge;
-pub(crate) mod misplaced_fields;
-pub(crate) mod node_setup;
-pub(crate) mod nodes;
-#[doc(hidden)]
-pub(crate) mod provider;
-pub(crate) mod release_fields;
-pub(crate) mod renamed_fields;
-#[doc(hidden)]
-pub(crate) mod shoot;
-pub(crate) mod unknown_fields;
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
+pub mod apply;
+pub mod capability;
+pub mod cidr;
+mod codes;
+pub mod effective;
+pub mod field_support;
+pub mod flavor_map;
+pub mod hardware;
+pub mod image_selection;
+pub mod maintenance;
+pub mod matching;
+pub mod merge;
+pub mod misplaced_fields;
+pub mod node_setup;
+pub mod nodes;
+pub mod provider;
+pub mod release_fields;
+pub mod renamed_fields;
+pub mod shoot;
+pub mod unknown_fields;

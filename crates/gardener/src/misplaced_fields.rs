@@ -1,17 +1,17 @@
 //! Finds the known field that an unknown one would be with a different indentation.
 
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::{Field, Shape, Type};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::{Field, Shape, Type};
 
 /// An object in a manifest.
 #[derive(Clone, Debug)]
-pub(crate) struct TypedPath {
+pub struct TypedPath {
     pub path: FieldPath,
     pub object_type: &'static Type,
 }
 
 /// A known field, and its path in a manifest.
-pub(crate) struct LocatedField {
+pub struct LocatedField {
     pub path: FieldPath,
     pub field: &'static Field,
 }
@@ -42,7 +42,7 @@ impl TypedPath {
 }
 
 /// Looks for `name` in a child of `owner`, in its parent, and in a sibling.
-pub(crate) fn find_adjacent_field(
+pub fn find_adjacent_field(
     owner: &TypedPath,
     parent: Option<&TypedPath>,
     name: &str,

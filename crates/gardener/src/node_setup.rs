@@ -2,15 +2,15 @@
 
 use std::fmt;
 
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::schema::extensions::openstack;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::schema::extensions::openstack;
 
 /// The setting that Azure enables for a pair of machine type and provider image.
-pub(crate) const ACCELERATED_NETWORKING: &str = "accelerated networking";
+pub const ACCELERATED_NETWORKING: &str = "accelerated networking";
 
 /// Within one version, a flavor identifies the `Image`. Across revisions, the provider's fields do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct NodeSetup<'t, Image> {
+pub struct NodeSetup<'t, Image> {
     pub image: Image,
     pub accelerated_networking: bool,
     pub boot_disk: BootDisk<'t>,
@@ -18,7 +18,7 @@ pub(crate) struct NodeSetup<'t, Image> {
 
 /// A field of [`NodeSetup`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NodeField {
+pub enum NodeField {
     Image,
     AcceleratedNetworking,
     BootDisk,
@@ -26,7 +26,7 @@ pub(crate) enum NodeField {
 
 /// The root disk of a pool without `volume`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum BootDisk<'t> {
+pub enum BootDisk<'t> {
     /// Whatever the machine has. An OpenStack flavor may have none.
     Local,
     Volume {
@@ -37,7 +37,7 @@ pub(crate) enum BootDisk<'t> {
 
 impl<Image: PartialEq> NodeSetup<'_, Image> {
     /// Returns the most important field that differs.
-    pub(crate) fn find_difference(&self, other: &NodeSetup<'_, Image>) -> Option<NodeField> {
+    pub fn find_difference(&self, other: &NodeSetup<'_, Image>) -> Option<NodeField> {
         if self.image != other.image {
             Some(NodeField::Image)
         } else if self.accelerated_networking != other.accelerated_networking {
@@ -48,7 +48,7 @@ impl<Image: PartialEq> NodeSetup<'_, Image> {
     }
 
     /// Whether everything that depends on the image version is equal.
-    pub(crate) fn has_same_build(&self, other: &NodeSetup<'_, Image>) -> bool {
+    pub fn has_same_build(&self, other: &NodeSetup<'_, Image>) -> bool {
         matches!(self.find_difference(other), None | Some(NodeField::BootDisk))
     }
 }
@@ -56,7 +56,7 @@ impl<Image: PartialEq> NodeSetup<'_, Image> {
 impl<'t> BootDisk<'t> {
     /// Only the OpenStack extension makes a volume of a machine type's `storage`. It reads the digits of
     /// the size, and ignores the unit.
-    pub(crate) fn new(provider: &str, machine_type: &MachineType<'t>) -> Self {
+    pub fn new(provider: &str, machine_type: &MachineType<'t>) -> Self {
         let storage = machine_type.storage.as_ref().filter(|storage| {
             provider == openstack::NAME && !matches!(*storage.storage_type, "" | "default")
         });
@@ -92,6 +92,6 @@ impl fmt::Display for BootDisk<'_> {
 }
 
 /// Returns `gains accelerated networking`. `suffix` conjugates the verb.
-pub(crate) fn describe_networking_change(is_enabled: bool, suffix: &str) -> String {
+pub fn describe_networking_change(is_enabled: bool, suffix: &str) -> String {
     format!("{}{suffix} {ACCELERATED_NETWORKING}", if is_enabled { "gain" } else { "lose" })
 }

@@ -3,23 +3,23 @@
 
 use std::collections::HashSet;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema;
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::release::ReleaseEffect::{AddsField, RemovesField};
-use crate::base::release::{CHANGES, GardenerRelease, ReleaseChange};
-use crate::base::yaml::NodeId;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema;
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::release::ReleaseEffect::{AddsField, RemovesField};
+use cpcap_base::release::{CHANGES, GardenerRelease, ReleaseChange};
+use cpcap_base::yaml::NodeId;
 
 /// An occurrence of a field in a manifest.
-pub(crate) struct FieldOccurrence {
+pub struct FieldOccurrence {
     pub path: FieldPath,
     pub key: NodeId,
     pub value: NodeId,
 }
 
 /// Finds the fields that match a path of the release table.
-pub(crate) fn find_fields(object: Cursor<'_>, pattern: &str) -> Vec<FieldOccurrence> {
+pub fn find_fields(object: Cursor<'_>, pattern: &str) -> Vec<FieldOccurrence> {
     let tree = object.tree();
     let mut level = Vec::from_iter(object.node().map(|root| FieldOccurrence {
         path: FieldPath::ROOT,
@@ -54,7 +54,7 @@ fn field_names(pattern: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the change that added or removed a field.
-pub(crate) fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static ReleaseChange> {
+pub fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static ReleaseChange> {
     let name = path.last_name();
     CHANGES.iter().find(|change| match change.effect {
         AddsField(kinds, pattern) | RemovesField(kinds, pattern, _) => {
@@ -67,7 +67,7 @@ pub(crate) fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static
 }
 
 /// Turns the decoding problems of the schema into those of `release`.
-pub(crate) fn adjust_problems(
+pub fn adjust_problems(
     release: GardenerRelease,
     kind: &str,
     object: Cursor<'_>,

@@ -2,7 +2,7 @@
 
 /// A renamed or removed field.
 #[derive(Debug)]
-pub(crate) struct RenamedField {
+pub struct RenamedField {
     /// The types that had it.
     pub owners: &'static [&'static str],
     pub old: &'static str,
@@ -13,7 +13,7 @@ pub(crate) struct RenamedField {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FieldMigration {
+pub enum FieldMigration {
     /// The key was renamed.
     Key(&'static str),
     /// A map of capabilities became the list of definitions `machineCapabilities`.
@@ -226,6 +226,6 @@ static RENAMES: &[RenamedField] = &[
 ];
 
 /// The rename of a field of a type, if there is one.
-pub(crate) fn find_rename(owner: &str, name: &str) -> Option<&'static RenamedField> {
+pub fn find_rename(owner: &str, name: &str) -> Option<&'static RenamedField> {
     RENAMES.iter().find(|rename| rename.old == name && rename.owners.contains(&owner))
 }

@@ -1,23 +1,24 @@
 //! Finds the fields that cpcap does not know, in an object and in the configurations that it holds
 //! for extensions.
 
-use crate::base::config::Preview;
-use crate::base::field_evidence::ObjectField;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{DocumentContent, ObjectKind, classify_document};
-use crate::base::model::path::FieldPath;
-use crate::base::model::path::Path;
-use crate::base::model::shape::{self, ShapeProblem};
-use crate::base::release::GardenerRelease;
-use crate::base::yaml;
-use crate::gardener::field_support::{DecodedSection, UnknownField};
-use crate::gardener::provider::checks::Decoding;
-use crate::gardener::provider::header::ConfigHeader;
-use crate::gardener::shoot::validation::{ConfigSection, Extension};
-use crate::gardener::{provider, release_fields};
+use cpcap_base::config::Preview;
+use cpcap_base::field_evidence::ObjectField;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{DocumentContent, ObjectKind, classify_document};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shape::{self, ShapeProblem};
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::yaml;
+
+use crate::field_support::{DecodedSection, UnknownField};
+use crate::provider::checks::Decoding;
+use crate::provider::header::ConfigHeader;
+use crate::shoot::validation::{ConfigSection, Extension};
+use crate::{provider, release_fields};
 
 /// Lists the fields of an object that `release` and the extensions are not known to have.
-pub(crate) fn find_unknown_fields(
+pub fn find_unknown_fields(
     kind: ObjectKind,
     object: Cursor<'_>,
     release: GardenerRelease,
@@ -50,7 +51,7 @@ pub(crate) fn find_unknown_fields(
 }
 
 /// Lists the parts of an object that are decoded strictly: the whole, and then its configurations.
-pub(crate) fn list_sections(kind: ObjectKind, object: Cursor<'_>) -> Vec<DecodedSection> {
+pub fn list_sections(kind: ObjectKind, object: Cursor<'_>) -> Vec<DecodedSection> {
     DecodedSection::whole_object(kind).into_iter().chain(list_configs(kind, object)).collect()
 }
 
@@ -62,7 +63,7 @@ fn list_configs(kind: ObjectKind, object: Cursor<'_>) -> Vec<DecodedSection> {
 }
 
 /// Visits the fields in a text that the oldest or the newest release lacks.
-pub(crate) fn scan_text(text: &str, visit: &mut dyn FnMut(ObjectField)) {
+pub fn scan_text(text: &str, visit: &mut dyn FnMut(ObjectField)) {
     // An export can be large, so its documents are parsed one at a time.
     let ends = memchr::memmem::find_iter(text.as_bytes(), b"\n---").map(|position| position + 1);
     let mut start = 0;

@@ -9,13 +9,13 @@ thread_local! {
 }
 
 /// Runs `work`. Once `is_over` holds, its current program is killed and no other is started.
-pub(crate) fn with_cutoff<T>(is_over: Condition, work: impl FnOnce() -> T) -> T {
+pub fn with_cutoff<T>(is_over: Condition, work: impl FnOnce() -> T) -> T {
     let outer = CONDITION.replace(Some(is_over));
     let result = work();
     CONDITION.set(outer);
     result
 }
 
-pub(crate) fn is_cut_off() -> bool {
+pub fn is_cut_off() -> bool {
     CONDITION.with_borrow(|condition| condition.as_ref().is_some_and(|is_over| is_over()))
 }

@@ -14,10 +14,10 @@ use super::lock::EditLock;
 use super::paths::symlink_chain;
 use super::signals::with_signals_deferred;
 
-pub(crate) const PERMISSION_DENIED: &str = "permission denied for the current user";
+pub const PERMISSION_DENIED: &str = "permission denied for the current user";
 
 /// Formats an I/O error in lower case and without the error number.
-pub(crate) fn describe_io_error(error: &io::Error) -> String {
+pub fn describe_io_error(error: &io::Error) -> String {
     if error.get_ref().is_none() && error.kind() == ErrorKind::PermissionDenied {
         return PERMISSION_DENIED.to_owned();
     }
@@ -28,7 +28,7 @@ pub(crate) fn describe_io_error(error: &io::Error) -> String {
 }
 
 /// Formats the message for a failed write. `name` is the path as the user specified it.
-pub(crate) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -> String {
+pub fn describe_write_error(name: &str, path: &Path, error: &io::Error) -> String {
     let cause = match path.parent() {
         Some(dir) if error.kind() == ErrorKind::NotFound && !dir.exists() => {
             "its directory does not exist".to_owned()
@@ -39,7 +39,7 @@ pub(crate) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -
 }
 
 /// Fails if `path` is, or links to, a device, a pipe or a socket, whose reading might never end.
-pub(crate) fn reject_special_file(path: &Path) -> io::Result<()> {
+pub fn reject_special_file(path: &Path) -> io::Result<()> {
     if path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir()) {
         return Err(io::Error::other("it is a device or a pipe; replace it with a regular file"));
     }
@@ -50,7 +50,7 @@ pub(crate) fn reject_special_file(path: &Path) -> io::Result<()> {
 ///
 /// # Errors
 /// Fails if the file no longer contains `old`, or is not writable.
-pub(crate) fn replace_input(path: &Path, old: &[u8], new: &[u8], _: &EditLock) -> io::Result<bool> {
+pub fn replace_input(path: &Path, old: &[u8], new: &[u8], _: &EditLock) -> io::Result<bool> {
     // Modify the target of a symlink rather than the link.
     let path = path.canonicalize().map_err(explain_deleted)?;
     let metadata = fs::metadata(&path).map_err(explain_deleted)?;
@@ -84,7 +84,7 @@ fn explain_deleted(error: io::Error) -> io::Error {
 }
 
 /// Creates or replaces an output file. On error, an existing file is left unchanged.
-pub(crate) fn write_output(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub fn write_output(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if let Some(mut stream) = open_inherited_stream(path)? {
         return stream.write_all(bytes);
     }
@@ -187,7 +187,7 @@ fn overwrite_in_place(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<
 }
 
 /// Creates a file, and fails if it already exists.
-pub(crate) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if path.symlink_metadata().is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
@@ -207,11 +207,7 @@ pub(crate) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
 
 /// Writes a temporary file and renames it to `path`, replacing a symlink rather than its target.
 /// With `original`, copies its owner and mode, and syncs to disk before the rename.
-pub(crate) fn write_atomically(
-    path: &Path,
-    bytes: &[u8],
-    original: Option<&Metadata>,
-) -> io::Result<()> {
+pub fn write_atomically(path: &Path, bytes: &[u8], original: Option<&Metadata>) -> io::Result<()> {
     with_signals_deferred(|| {
         let mut temporary = create_temporary(path, original.is_some())?;
         let file = temporary.as_file_mut();
@@ -268,7 +264,7 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<NamedTempFile> 
 }
 
 /// Whether `name` is the name of one of cpcap's temporary files.
-pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
+pub fn is_temporary_file(name: &OsStr) -> bool {
     let middle = name.to_str().and_then(|name| name.strip_circumfix(TEMP_PREFIX, TEMP_SUFFIX));
     let consists_of =
         |text: &str, class: fn(&u8) -> bool| !text.is_empty() && text.as_bytes().iter().all(class);
@@ -278,7 +274,7 @@ pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
 }
 
 /// Creates a temporary directory that only the current user can enter.
-pub(crate) fn create_private_directory() -> io::Result<tempfile::TempDir> {
+pub fn create_private_directory() -> io::Result<tempfile::TempDir> {
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));

@@ -3,15 +3,15 @@
 use std::error::Error;
 use std::{fmt, io};
 
-use crate::host::disk;
-use crate::host::io::{Exit, Io};
+use crate::disk;
+use crate::io::{Exit, Io};
 
 /// The result of a command, or of one of its steps.
-pub(crate) type CliResult<T = Exit> = Result<T, CliError>;
+pub type CliResult<T = Exit> = Result<T, CliError>;
 
 /// An error that stops a command with exit code 2.
 #[derive(Debug)]
-pub(crate) enum CliError {
+pub enum CliError {
     /// The arguments are invalid or conflict with each other.
     Usage(String),
     /// The configuration file, the baseline or the feature gates are invalid.
@@ -29,25 +29,25 @@ pub(crate) enum CliError {
 }
 
 impl CliError {
-    pub(crate) fn usage(message: impl Into<String>) -> Self {
+    pub fn usage(message: impl Into<String>) -> Self {
         Self::Usage(message.into())
     }
 
-    pub(crate) fn input(message: impl Into<String>) -> Self {
+    pub fn input(message: impl Into<String>) -> Self {
         Self::Input(message.into())
     }
 
-    pub(crate) fn write(name: impl fmt::Display, source: io::Error) -> Self {
+    pub fn write(name: impl fmt::Display, source: io::Error) -> Self {
         let name = name.to_string();
         Self::Write { name, source }
     }
 
-    pub(crate) fn operation(error: impl Into<Box<dyn Error>>) -> Self {
+    pub fn operation(error: impl Into<Box<dyn Error>>) -> Self {
         Self::Operation(error.into())
     }
 
     /// Prints the error to stderr.
-    pub(crate) fn report(&self, io: &mut Io<'_>) {
+    pub fn report(&self, io: &mut Io<'_>) {
         io.complain(&self.to_string());
         if let Self::Ambiguous { candidates, .. } = self {
             candidates.iter().for_each(|line| io.print_detail(line));

@@ -5,19 +5,19 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize;
+use cpcap_base::source::{Place, Sources};
+use cpcap_output::findings::{FindingDisplayOptions, write_fatal_error};
+use cpcap_output::runner_commands::escape_runner_commands;
+use cpcap_output::{Document, TerminalOptions, json};
 use serde::Serialize;
 
-use crate::base::model::time::Time;
-use crate::base::sanitize;
-use crate::base::source::{Place, Sources};
-use crate::host::status_line::{ProcessStderr, ProcessStdin, ProcessStdout};
-use crate::output::findings::{FindingDisplayOptions, write_fatal_error};
-use crate::output::runner_commands::escape_runner_commands;
-use crate::output::{Document, TerminalOptions, json};
+use crate::status_line::{ProcessStderr, ProcessStdin, ProcessStdout};
 
 /// When to use colors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum ColorChoice {
+pub enum ColorChoice {
     /// Only on a terminal.
     #[default]
     Auto,
@@ -45,7 +45,7 @@ impl From<Exit> for ExitCode {
 }
 
 impl Exit {
-    pub(crate) fn from_findings(has_findings: bool) -> Self {
+    pub fn from_findings(has_findings: bool) -> Self {
         if has_findings { Self::Findings } else { Self::Success }
     }
 
@@ -84,7 +84,7 @@ pub struct Io<'a> {
 
 impl Io<'_> {
     /// Returns the same streams and settings, with another destination for messages.
-    pub(crate) fn with_stderr<'s>(&'s mut self, stderr: &'s mut dyn Write) -> Io<'s> {
+    pub fn with_stderr<'s>(&'s mut self, stderr: &'s mut dyn Write) -> Io<'s> {
         Io {
             stdin: &mut *self.stdin,
             stdout: &mut *self.stdout,
@@ -101,7 +101,7 @@ impl Io<'_> {
     /// Whether to write colours to a stream: the flag, then `NO_COLOR`, then `CLICOLOR_FORCE`, then
     /// `CLICOLOR=0`, then whether it is a terminal.
     #[must_use]
-    pub(crate) fn color(&self, terminal: bool, choice: Option<ColorChoice>) -> bool {
+    pub fn color(&self, terminal: bool, choice: Option<ColorChoice>) -> bool {
         let is_set = |name: &str| (self.env)(name).is_some_and(|value| !value.is_empty());
         match choice.unwrap_or_default() {
             ColorChoice::Always => true,
@@ -119,34 +119,29 @@ impl Io<'_> {
     }
 
     /// Returns the rendering options for stdout.
-    pub(crate) fn render_options(&self, color: bool) -> TerminalOptions {
+    pub fn render_options(&self, color: bool) -> TerminalOptions {
         TerminalOptions { width: self.columns(), color }
     }
 
     /// Returns the maximum line width. Without a terminal it is fixed, so that output is
     /// reproducible.
-    pub(crate) fn columns(&self) -> usize {
+    pub fn columns(&self) -> usize {
         self.width.unwrap_or(100).max(MIN_WIDTH)
     }
 
     /// Whether none of `paths` names a file or a glob.
-    pub(crate) fn are_directories(&self, paths: &[PathBuf]) -> bool {
+    pub fn are_directories(&self, paths: &[PathBuf]) -> bool {
         paths.iter().all(|path| self.cwd.join(path).is_dir())
     }
 
     /// Renders a document for stdout.
-    pub(crate) fn render(
-        &self,
-        document: Document,
-        quiet: bool,
-        color: Option<ColorChoice>,
-    ) -> String {
+    pub fn render(&self, document: Document, quiet: bool, color: Option<ColorChoice>) -> String {
         let color = self.color(self.stdout_terminal, color);
         document.quiet(quiet).text(self.render_options(color))
     }
 
     /// Prints an error with a source excerpt to stderr.
-    pub(crate) fn print_excerpt(
+    pub fn print_excerpt(
         &mut self,
         title: &str,
         message: &str,
@@ -163,12 +158,12 @@ impl Io<'_> {
     }
 
     /// Prints `value` to stdout as JSON.
-    pub(crate) fn print_json(&mut self, value: &impl Serialize) -> io::Result<()> {
+    pub fn print_json(&mut self, value: &impl Serialize) -> io::Result<()> {
         json::write(value, self.stdout)
     }
 
     /// Prints an indented line below the previous message on stderr.
-    pub(crate) fn print_detail(&mut self, text: &str) {
+    pub fn print_detail(&mut self, text: &str) {
         drop(writeln!(
             self.stderr,
             "  {}",
@@ -177,7 +172,7 @@ impl Io<'_> {
     }
 
     /// Prints a one-line message to stderr, with control characters escaped.
-    pub(crate) fn complain(&mut self, text: &str) {
+    pub fn complain(&mut self, text: &str) {
         // There is nowhere to report a failure to write to stderr.
         drop(writeln!(
             self.stderr,
@@ -225,7 +220,7 @@ impl Write for ClosableStream<'_> {
 }
 
 /// Lets `run` continue after a pipe closes, as in `| head`, so that it reaches its exit code.
-pub(crate) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
+pub fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     run(&mut Io {
         stdin: &mut *io.stdin,
         stdout: &mut ClosableStream::new(&mut *io.stdout),
@@ -236,13 +231,13 @@ pub(crate) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>)
 }
 
 /// Returns the current system time.
-pub(crate) fn system_time() -> Time {
+pub fn system_time() -> Time {
     let seconds = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
     Time::from_unix(i64::try_from(seconds).unwrap_or(0))
 }
 
 /// Runs with the process's own streams, clock and environment.
-pub(crate) fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
+pub fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     super::unread_stdin::use_process_input();
     // The Windows console prints escape sequences as text until they are enabled.
     anstyle_query::windows::enable_ansi_colors();

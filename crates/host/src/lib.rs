@@ -1,22 +1,23 @@
 //! The process's surroundings: streams, clock, environment, files and subprocesses.
 
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
 #![allow(
     clippy::disallowed_methods,
     reason = "this layer and those above it access files, the clock and the environment"
 )]
 
-pub(crate) mod cutoff;
-pub(crate) mod disk;
+pub mod cutoff;
+pub mod disk;
 mod error;
-pub(crate) mod io;
-pub(crate) mod lock;
-pub(crate) mod memory;
-pub(crate) mod paths;
-pub(crate) mod process;
+pub mod io;
+pub mod lock;
+pub mod memory;
+pub mod paths;
+pub mod process;
 mod process_tree;
-pub(crate) mod signals;
-pub(crate) mod status_line;
-pub(crate) mod unread_stdin;
+pub mod signals;
+pub mod status_line;
+pub mod unread_stdin;
 
-pub(crate) use error::{CliError, CliResult};
-pub(crate) use io::{Exit, Io};
+pub use error::{CliError, CliResult};
+pub use io::{Exit, Io};

@@ -12,7 +12,7 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(5);
 
 /// Makes other runs wait before they edit the same files. It ends when it is dropped, or with the
 /// process. A file system without locks is written without one.
-pub(crate) struct EditLock {
+pub struct EditLock {
     _handles: Vec<File>,
 }
 
@@ -22,7 +22,7 @@ impl EditLock {
     /// A lock on a file would not survive its replacement. The directories above get a shared lock,
     /// so that edits in nested directories exclude each other, and others do not.
     #[cfg(unix)]
-    pub(crate) fn acquire(files: &[impl AsRef<Path>]) -> io::Result<Self> {
+    pub fn acquire(files: &[impl AsRef<Path>]) -> io::Result<Self> {
         let mut handles = Vec::new();
         let Some(directory) = find_common_directory(files) else {
             return Ok(Self { _handles: handles });

@@ -6,19 +6,19 @@
 use std::fmt;
 
 /// Bytes of memory per byte of input for parsing and linting.
-pub(crate) const LINT_FACTOR: u64 = 8;
+pub const LINT_FACTOR: u64 = 8;
 /// The same for commands that also index the references of every Shoot.
-pub(crate) const INDEX_FACTOR: u64 = 12;
+pub const INDEX_FACTOR: u64 = 12;
 /// The same for commands that keep a result for every object.
-pub(crate) const REPORT_FACTOR: u64 = 32;
+pub const REPORT_FACTOR: u64 = 32;
 /// The same for what is kept of an export.
-pub(crate) const EXPORT_FACTOR: u64 = 4;
+pub const EXPORT_FACTOR: u64 = 4;
 /// Smaller estimates are not checked.
 const MIN_CHECKED: u64 = 32 << 20;
 
 /// The estimated memory for the input is not available.
 #[derive(Debug)]
-pub(crate) struct InsufficientMemory {
+pub struct InsufficientMemory {
     input_size: u64,
     required: u64,
 }
@@ -38,7 +38,7 @@ impl fmt::Display for InsufficientMemory {
 impl std::error::Error for InsufficientMemory {}
 
 /// Checks that `factor` bytes can be allocated for each byte of input.
-pub(crate) fn ensure_available(input_size: u64, factor: u64) -> Result<(), InsufficientMemory> {
+pub fn ensure_available(input_size: u64, factor: u64) -> Result<(), InsufficientMemory> {
     let required = input_size.saturating_mul(factor);
     let mut probe: Vec<u8> = Vec::new();
     let available = required <= MIN_CHECKED

@@ -5,7 +5,7 @@ use std::path::{Component, Path, PathBuf};
 use ignore::gitignore::Gitignore;
 
 /// Whether `patterns` match `path` or one of its parent directories.
-pub(crate) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
+pub fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
     let path = normalize_path(path);
     !patterns.is_empty()
         && path.starts_with(patterns.path())
@@ -13,12 +13,12 @@ pub(crate) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
 }
 
 /// Returns the root of the git checkout that contains `directory`.
-pub(crate) fn find_checkout_root(directory: &Path) -> Option<&Path> {
+pub fn find_checkout_root(directory: &Path) -> Option<&Path> {
     directory.ancestors().find(|path| path.join(".git").exists())
 }
 
 /// Removes `.` and `..` components without resolving symlinks.
-pub(crate) fn normalize_path(path: &Path) -> PathBuf {
+pub fn normalize_path(path: &Path) -> PathBuf {
     let mut out = PathBuf::new();
     for part in path.components() {
         match part {
@@ -34,12 +34,12 @@ pub(crate) fn normalize_path(path: &Path) -> PathBuf {
 ///
 /// A link inside the checkout stays, because a pull request controls it, and so does one that is
 /// part of `cwd`.
-pub(crate) fn resolve_argument(cwd: &Path, path: impl AsRef<Path>) -> PathBuf {
+pub fn resolve_argument(cwd: &Path, path: impl AsRef<Path>) -> PathBuf {
     follow_links(cwd.to_owned(), path.as_ref(), cwd)
 }
 
 /// Returns a value that is equal for all spellings of a path from the command line.
-pub(crate) fn identify_path(cwd: &Path, path: impl AsRef<Path>) -> PathBuf {
+pub fn identify_path(cwd: &Path, path: impl AsRef<Path>) -> PathBuf {
     normalize_path(&resolve_argument(cwd, path))
 }
 
@@ -78,6 +78,6 @@ pub(super) fn symlink_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
 }
 
 /// Whether a file holds the view settings that the macOS Finder writes into any directory.
-pub(crate) fn is_finder_metadata(path: &str) -> bool {
+pub fn is_finder_metadata(path: &str) -> bool {
     path.rsplit('/').next() == Some(".DS_Store")
 }

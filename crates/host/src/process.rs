@@ -6,10 +6,10 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
-use crate::host::cutoff::is_cut_off;
-pub(crate) use crate::host::process_tree::ChildGuard;
-use crate::host::process_tree::ProcessTree;
-use crate::host::signals;
+use crate::cutoff::is_cut_off;
+pub use crate::process_tree::ChildGuard;
+use crate::process_tree::ProcessTree;
+use crate::signals;
 
 /// The number of bytes kept from standard error.
 const MAX_STDERR: u64 = 8 << 10;
@@ -23,13 +23,13 @@ const GRACE_PERIOD: Duration = Duration::from_secs(2);
 const CANNOT_START: [i32; 2] = [126, 127];
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ProcessLimits {
+pub struct ProcessLimits {
     pub timeout: Duration,
     pub max_output: u64,
 }
 
 #[derive(Debug)]
-pub(crate) enum ProcessError {
+pub enum ProcessError {
     NotInstalled,
     /// A wrapper script has not found the program, with the script's standard error.
     CannotStart(String),
@@ -79,7 +79,7 @@ impl Drop for GroupGuard {
 }
 
 /// Runs `command` with `input` on standard input, and returns its standard output.
-pub(crate) fn capture_output(
+pub fn capture_output(
     command: &mut Command,
     input: Vec<u8>,
     limits: ProcessLimits,
@@ -90,7 +90,7 @@ pub(crate) fn capture_output(
 /// Like [`capture_output`], but also ends the processes that the program starts.
 ///
 /// They can neither prompt on the terminal nor receive its Ctrl-C, so the caller must defer signals.
-pub(crate) fn capture_group_output(
+pub fn capture_group_output(
     command: &mut Command,
     limits: ProcessLimits,
 ) -> Result<Vec<u8>, ProcessError> {
@@ -183,7 +183,7 @@ fn wait_for_success(
 /// Runs `command`, and passes its standard output to `consume` and its standard error to `relay` as
 /// they arrive. The program is killed `timeout` after `started`, with the processes that it has
 /// started. Its failure, which has no message, takes precedence over that of `consume`.
-pub(crate) fn stream_output<T, E>(
+pub fn stream_output<T, E>(
     command: &mut Command,
     (started, timeout): (Instant, Duration),
     relay: &mut dyn FnMut(&[u8]),

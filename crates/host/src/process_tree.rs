@@ -4,7 +4,7 @@ use std::io;
 use std::process::{Child, Command};
 
 /// A child process that is killed when it is dropped.
-pub(crate) struct ChildGuard(pub Child);
+pub struct ChildGuard(pub Child);
 
 impl Drop for ChildGuard {
     fn drop(&mut self) {

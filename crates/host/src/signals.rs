@@ -9,7 +9,7 @@ use signal_hook::{consts, flag, low_level};
 
 /// Handles SIGXFSZ, so that exceeding the file size limit is a write error. This must run at
 /// startup, because stdout may be a file.
-pub(crate) fn handle_file_size_limit() {
+pub fn handle_file_size_limit() {
     #[cfg(unix)]
     drop(flag::register(consts::SIGXFSZ, Arc::new(AtomicBool::new(false))));
 }
@@ -101,7 +101,7 @@ impl Drop for SignalDeferral {
 }
 
 /// Runs `work`, and only then acts on a termination signal. Calls can be nested.
-pub(crate) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
+pub fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
     static IS_WORKING: AtomicBool = AtomicBool::new(false);
     if IS_WORKING.swap(true, Ordering::SeqCst) {
         return work();

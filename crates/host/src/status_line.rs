@@ -8,12 +8,12 @@ use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use cpcap_base::progress;
+use cpcap_base::sanitize::escape_line;
 use terminal_size::{Width, terminal_size_of};
 use unicode_width::UnicodeWidthChar as _;
 
 use super::signals::{SignalDeferral, has_deferred_signal};
-use crate::base::progress;
-use crate::base::sanitize::escape_line;
 
 const INITIAL_DELAY: Duration = Duration::from_secs(1);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
@@ -62,7 +62,7 @@ impl StatusLine {
 }
 
 /// Starts the status line, unless stderr is not an interactive terminal.
-pub(crate) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<String>) {
+pub fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<String>) {
     let in_ci = env("CI").is_some_and(|value| !value.is_empty() && value != "false");
     if in_ci || !io::stderr().is_terminal() || env("TERM").as_deref() == Some("dumb") {
         return;
@@ -92,7 +92,7 @@ pub(crate) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<St
 }
 
 /// Removes the status line for the rest of the run.
-pub(crate) fn end_status_line() {
+pub fn end_status_line() {
     let mut line = lock_status_line();
     line.active = false;
     line.clear(&mut io::stderr());

@@ -11,7 +11,7 @@ pub(super) fn use_process_input() {
 
 /// Whether standard input has unread data. For a user at a terminal, a pipe whose writer is still
 /// running counts too. In a script it does not, because CI systems and hooks leave such a pipe open.
-pub(crate) fn has_unread_input(is_interactive: bool) -> bool {
+pub fn has_unread_input(is_interactive: bool) -> bool {
     IS_PROCESS_INPUT.load(Ordering::Relaxed) && inspect(is_interactive)
 }
 

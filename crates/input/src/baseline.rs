@@ -3,19 +3,20 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::{Baseline, BaselineFile, read};
-use crate::base::source::{FileId, Place, Sources};
-use crate::base::yaml;
-use crate::host::paths::{identify_path, normalize_path, resolve_argument};
-use crate::host::{CliError, CliResult, Io, disk};
-use crate::input::inputs;
-use crate::input::repository::Confinement;
-use crate::input::settings::args::SettingsArgs;
-use crate::input::settings::{LoadedConfig, relative_path};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::baseline::{Baseline, BaselineFile, read};
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_base::yaml;
+use cpcap_host::paths::{identify_path, normalize_path, resolve_argument};
+use cpcap_host::{CliError, CliResult, Io, disk};
+
+use crate::inputs;
+use crate::repository::Confinement;
+use crate::settings::args::SettingsArgs;
+use crate::settings::{LoadedConfig, relative_path};
 
 /// Returns the baseline path from the flags or the configuration, relative to `cwd`.
-pub(crate) fn configured_path(
+pub fn configured_path(
     args: &SettingsArgs,
     config: Option<&LoadedConfig>,
     cwd: &Path,
@@ -112,7 +113,7 @@ fn resolve_links(baseline: &mut Baseline, unresolved: &Path, sources: &Sources, 
 }
 
 /// Reads the baseline that is about to be replaced. One that is missing or invalid has no entries.
-pub(crate) fn read_previous(
+pub fn read_previous(
     args: &SettingsArgs,
     config: Option<&LoadedConfig>,
     inputs: &[InputFile],
@@ -138,18 +139,14 @@ pub(crate) fn read_previous(
     baseline
 }
 
-pub(crate) fn save_baseline(
-    path: &Path,
-    baseline: &BaselineFile,
-    cwd: &Path,
-) -> std::io::Result<()> {
+pub fn save_baseline(path: &Path, baseline: &BaselineFile, cwd: &Path) -> std::io::Result<()> {
     let text = serde_json::to_string_pretty(baseline)? + "\n";
     Confinement::new(cwd).check(&cwd.join(path)).map_err(std::io::Error::other)?;
     disk::write_output(&cwd.join(path), text.as_bytes())
 }
 
 /// Returns the input paths relative to the baseline, with forward slashes on all platforms.
-pub(crate) fn relative_input_names(
+pub fn relative_input_names(
     baseline: &Path,
     inputs: &[InputFile],
     sources: &Sources,

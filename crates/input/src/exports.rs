@@ -5,23 +5,24 @@ use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::export::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::export::{
     Export, ExportReader, HEAD_BYTES, decode_head, is_compressed_export, is_export, merge_files,
 };
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::cursor::Spanned;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::host::paths::{normalize_path, resolve_argument};
-use crate::input::flags::StoredArgs;
-use crate::input::inputs::find_files;
-use crate::input::repository::Confinement;
-use crate::input::settings::LoadedConfig;
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_host::paths::{normalize_path, resolve_argument};
+
+use crate::flags::StoredArgs;
+use crate::inputs::find_files;
+use crate::repository::Confinement;
+use crate::settings::LoadedConfig;
 
 /// Where stored objects are read from.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ExportOrigin {
+pub enum ExportOrigin {
     /// A file, a directory or a glob, relative to the working directory.
     Path(PathBuf),
     /// A file as the base revision has it.
@@ -35,7 +36,7 @@ pub(crate) enum ExportOrigin {
 
 /// How an export was named. If several have an object, the first kind in this order supplies it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Precedence {
+pub enum Precedence {
     Live,
     StoredFlag,
     /// `--with`, or a positional argument.
@@ -45,7 +46,7 @@ pub(crate) enum Precedence {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct ExportRequest {
+pub struct ExportRequest {
     pub origin: ExportOrigin,
     /// `None` if the export applies to every landscape.
     pub landscape: Option<String>,
@@ -56,7 +57,7 @@ pub(crate) struct ExportRequest {
 
 /// The exports of a run, in order of precedence.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ExportPlan {
+pub struct ExportPlan {
     pub requests: Vec<ExportRequest>,
     /// The absolute paths of the exports, which are never read as manifests.
     paths: Vec<PathBuf>,
@@ -153,7 +154,7 @@ impl ExportPlan {
     }
 
     /// The absolute paths of the files.
-    pub(crate) fn paths(&self) -> &[PathBuf] {
+    pub fn paths(&self) -> &[PathBuf] {
         &self.paths
     }
 
@@ -171,7 +172,7 @@ impl ExportPlan {
 
 /// The objects at the start of the exports.
 #[derive(Default)]
-pub(crate) struct ExportSample {
+pub struct ExportSample {
     pub sources: Sources,
     pub profiles: Vec<InputFile>,
     pub shoots: Vec<InputFile>,
@@ -180,7 +181,7 @@ pub(crate) struct ExportSample {
 impl ExportSample {
     /// Reads up to `limit` bytes of each export file of a landscape, or of all landscapes. Errors are
     /// ignored, so the result is only good for suggestions.
-    pub(crate) fn read(plan: &ExportPlan, landscape: Option<&str>, limit: u64, cwd: &Path) -> Self {
+    pub fn read(plan: &ExportPlan, landscape: Option<&str>, limit: u64, cwd: &Path) -> Self {
         let mut sample = Self::default();
         for request in &plan.requests {
             let ExportOrigin::Path(path) = &request.origin else {
@@ -222,7 +223,7 @@ fn read_start(path: &Path, limit: u64, cwd: &Path) -> Option<Export> {
 }
 
 /// Splits the value `[LANDSCAPE=]PATH` of a flag. An existing path may contain `=`.
-pub(crate) fn split_landscape<'v>(value: &'v Path, cwd: &Path) -> (Option<&'v str>, &'v Path) {
+pub fn split_landscape<'v>(value: &'v Path, cwd: &Path) -> (Option<&'v str>, &'v Path) {
     let binding = value.to_str().and_then(|value| value.split_once('='));
     match binding.filter(|(name, _)| !name.contains(['/', '\\']) && !cwd.join(value).exists()) {
         Some((name, path)) => (Some(name), Path::new(path)),
@@ -231,7 +232,7 @@ pub(crate) fn split_landscape<'v>(value: &'v Path, cwd: &Path) -> (Option<&'v st
 }
 
 /// Whether a file describes the exports beside it. It may well quote objects or errors.
-pub(crate) fn is_documentation(path: &Path) -> bool {
+pub fn is_documentation(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"))
 }
 

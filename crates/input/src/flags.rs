@@ -2,20 +2,20 @@
 
 use std::path::PathBuf;
 
-use clap::builder::{NonEmptyStringValueParser, PossibleValue};
+use clap::builder::{NonEmptyStringValueParser, PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
+use cpcap_base::config::{Operation, Preview, ProviderRules};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_host::io::ColorChoice;
 
-use crate::base::config::{Operation, Preview, ProviderRules};
-use crate::base::deployment::ApplyMode;
-use crate::host::io::ColorChoice;
-use crate::input::values::{self, TimeArg};
+use crate::values::{self, TimeArg};
 
 /// The default file name for stdin.
-pub(crate) const STDIN: &str = "<stdin>";
+pub const STDIN: &str = "<stdin>";
 
 /// Controls how input files are found and read.
 #[derive(Clone, Debug, Args)]
-pub(crate) struct InputArgs {
+pub struct InputArgs {
     /// File name to report for stdin.
     #[arg(long, value_name = "NAME", default_value = STDIN, help_heading = "Input")]
     pub stdin_filename: String,
@@ -43,7 +43,7 @@ pub(crate) struct InputArgs {
 
 /// Selects the objects that exist in the garden cluster.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct StoredArgs {
+pub struct StoredArgs {
     /// Read the deployed objects from a kubectl export.
     ///
     /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
@@ -79,7 +79,7 @@ pub(crate) struct StoredArgs {
 
 /// Selects a landscape and controls Helm and Kustomize.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct LandscapeArgs {
+pub struct LandscapeArgs {
     /// Use only this landscape (Gardener installation).
     ///
     /// A landscape is one Gardener installation, defined under `landscapes` in .cpcap.yaml.
@@ -101,14 +101,14 @@ pub(crate) struct LandscapeArgs {
 
 impl LandscapeArgs {
     /// Whether a flag asks for rendering.
-    pub(crate) fn is_requested(&self) -> bool {
+    pub fn is_requested(&self) -> bool {
         self.render || self.landscape.is_some()
     }
 }
 
 /// Selects the configuration file.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct ConfigFileArgs {
+pub struct ConfigFileArgs {
     /// Configuration file to use.
     ///
     /// Defaults to the nearest .cpcap.yaml in the current directory or its parents.
@@ -121,7 +121,7 @@ pub(crate) struct ConfigFileArgs {
 
 /// Selects the provider extension whose validation applies.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct ProviderArgs {
+pub struct ProviderArgs {
     /// Validate providerConfig as this provider type.
     ///
     /// Defaults to the profile's `spec.type`. `off` disables provider validation.
@@ -131,14 +131,14 @@ pub(crate) struct ProviderArgs {
 
 impl ProviderArgs {
     /// Returns the value of `--provider-rules`, if given.
-    pub(crate) fn rules(&self) -> Option<ProviderRules> {
+    pub fn rules(&self) -> Option<ProviderRules> {
         self.provider_rules.clone()
     }
 }
 
 /// Enables proposed Gardener features.
 #[derive(Debug, Args)]
-pub(crate) struct PreviewArgs {
+pub struct PreviewArgs {
     /// Enable a proposed Gardener feature.
     #[arg(long, value_enum, value_name = "NAME", value_delimiter = ',', help_heading = "Server")]
     preview: Vec<PreviewName>,
@@ -153,14 +153,14 @@ pub(crate) enum PreviewName {
 
 impl PreviewArgs {
     /// Returns the enabled previews.
-    pub(crate) fn enabled(&self) -> Preview {
+    pub fn enabled(&self) -> Preview {
         Preview { worker_capabilities: self.preview.contains(&PreviewName::WorkerCapabilities) }
     }
 }
 
 /// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
-pub(crate) enum OperationArg {
+pub enum OperationArg {
     /// Create the objects. The API server drops expired versions from a new profile.
     Create,
     /// Update objects that already exist.
@@ -179,7 +179,7 @@ impl From<OperationArg> for Operation {
 
 /// Accepts `--quiet` in commands that have no optional output.
 #[derive(Debug, Args)]
-pub(crate) struct IgnoredQuietArgs {
+pub struct IgnoredQuietArgs {
     /// No effect; accepted for consistency.
     #[arg(long, short = 'q')]
     quiet: bool,
@@ -187,7 +187,7 @@ pub(crate) struct IgnoredQuietArgs {
 
 /// Selects profiles by path or by name.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct ProfileArgs {
+pub struct ProfileArgs {
     /// Profile to use, by path or name.
     ///
     /// Takes a path (a file, a directory, a glob, or `-` for stdin) or a name (NAME or
@@ -199,7 +199,7 @@ pub(crate) struct ProfileArgs {
 
 /// Files that are only used to resolve references.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct ContextArgs {
+pub struct ContextArgs {
     /// Read related manifests without reporting on them.
     ///
     /// These manifests are used to resolve references, such as the parent of a
@@ -210,7 +210,7 @@ pub(crate) struct ContextArgs {
 
 /// The catalogs of a command that shows whether a pair boots.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct CatalogArgs {
+pub struct CatalogArgs {
     /// Read what each machine type can boot from the cloud's list.
     ///
     /// FILE has the same formats as for `cpcap lint`. Can be repeated.
@@ -220,14 +220,14 @@ pub(crate) struct CatalogArgs {
 
 impl CatalogArgs {
     /// Returns the files, if there are any. They must then be readable, and fit a profile.
-    pub(crate) fn files(&self) -> Option<&[PathBuf]> {
+    pub fn files(&self) -> Option<&[PathBuf]> {
         Some(self.machine_catalog.as_slice()).filter(|files| !files.is_empty())
     }
 }
 
 /// The reference time for expiration dates and lifecycle stages.
 #[derive(Clone, Copy, Debug, Default, Args)]
-pub(crate) struct ClockArgs {
+pub struct ClockArgs {
     /// Evaluate expiration dates as of this time.
     ///
     /// Takes a date (2027-01-31), an RFC 3339 timestamp, or a duration from now (90d, 2w, 12h).
@@ -237,7 +237,7 @@ pub(crate) struct ClockArgs {
 
 /// Controls colours and verbosity. Each command describes `--quiet` with `mut_arg`.
 #[derive(Clone, Copy, Debug, Default, Args)]
-pub(crate) struct DisplayArgs {
+pub struct DisplayArgs {
     /// When to use colors.
     ///
     /// NO_COLOR, CLICOLOR_FORCE and CLICOLOR are also honored.
@@ -250,7 +250,7 @@ pub(crate) struct DisplayArgs {
 
 /// Selects what a command that edits manifests does with the edit.
 #[derive(Clone, Copy, Debug, Default, Args)]
-pub(crate) struct EditArgs {
+pub struct EditArgs {
     /// Edit the files in place.
     #[arg(long, conflicts_with_all = ["format", "diff"], help_heading = "Output")]
     pub write: bool,
@@ -261,7 +261,7 @@ pub(crate) struct EditArgs {
 
 /// Selects how manifests reach the API server.
 #[derive(Clone, Copy, Debug, Default, Args)]
-pub(crate) struct ApplyModeArgs {
+pub struct ApplyModeArgs {
     /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
@@ -271,7 +271,7 @@ pub(crate) struct ApplyModeArgs {
     /// certain order. [default: client]
     #[arg(
         long,
-        value_enum,
+        value_parser = apply_modes(),
         value_name = "MODE",
         hide_possible_values = true,
         help_heading = "Server"
@@ -279,12 +279,8 @@ pub(crate) struct ApplyModeArgs {
     pub apply_mode: Option<ApplyMode>,
 }
 
-impl ValueEnum for ApplyMode {
-    fn value_variants<'a>() -> &'a [Self] {
-        Self::ALL
-    }
-
-    fn to_possible_value(&self) -> Option<PossibleValue> {
-        Some(PossibleValue::new(self.as_str()))
-    }
+fn apply_modes() -> impl TypedValueParser<Value = ApplyMode> {
+    let modes = || ApplyMode::ALL.iter().copied();
+    PossibleValuesParser::new(modes().map(ApplyMode::as_str))
+        .try_map(move |name| modes().find(|mode| mode.as_str() == name).ok_or("unknown mode"))
 }

@@ -2,26 +2,27 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::pairing::AmbiguousPairing;
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::ProfileObjects;
-use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
-use crate::analysis::{Snapshot, Uncertainty, messages};
-use crate::base::config::Settings;
-use crate::base::model::object::ObjectKind;
-use crate::base::shell::quote_path_argument;
-use crate::base::source::{FileId, Sources};
-use crate::host::Io;
-use crate::input::flags::STDIN;
-use crate::input::inputs::UnreadablePath;
-use crate::linter::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
+use cpcap_analysis::landscape::pairing::AmbiguousPairing;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::ProfileObjects;
+use cpcap_analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
+use cpcap_analysis::{Snapshot, Uncertainty, messages};
+use cpcap_base::config::Settings;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::shell::quote_path_argument;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_host::Io;
+use cpcap_linter::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
+
+use crate::flags::STDIN;
+use crate::inputs::UnreadablePath;
 
 /// The number of errors printed per file. `cpcap lint` shows them all.
 const MAX_ERRORS_PER_FILE: usize = 3;
 
 /// Prints the paths that could not be read.
-pub(crate) fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
+pub fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
     for failure in failures {
         io.complain(&failure.to_string());
     }
@@ -33,7 +34,7 @@ pub(crate) fn lint_hint(file_name: &str) -> String {
 }
 
 /// Prints unparsable documents and missing separators. Returns whether a separator is missing.
-pub(crate) fn print_syntax_problems(
+pub fn print_syntax_problems(
     files: &[&ParsedFile<'_>],
     sources: &Sources,
     io: &mut Io<'_>,
@@ -47,13 +48,13 @@ pub(crate) fn print_syntax_problems(
 }
 
 /// The files with an unparsable document or a missing separator.
-pub(crate) fn files_with_syntax_problems(landscapes: &[&Landscape<'_>]) -> Vec<FileId> {
+pub fn files_with_syntax_problems(landscapes: &[&Landscape<'_>]) -> Vec<FileId> {
     let files = landscapes.iter().flat_map(|landscape| landscape.files());
     files.filter(|file| !file.syntax_problems().is_empty()).map(|file| file.file).collect()
 }
 
 /// Reports that the input has no NamespacedCloudProfile, and what it has instead.
-pub(crate) fn print_missing_namespaced_profile(landscape: &Landscape<'_>, io: &mut Io<'_>) {
+pub fn print_missing_namespaced_profile(landscape: &Landscape<'_>, io: &mut Io<'_>) {
     let mut others = Vec::new();
     for kind in [ObjectKind::CloudProfile, ObjectKind::Shoot] {
         let count = landscape.items.iter().filter(|item| item.object.kind == kind).count();
@@ -70,7 +71,7 @@ pub(crate) fn print_missing_namespaced_profile(landscape: &Landscape<'_>, io: &m
 }
 
 /// Prints the objects that may use an entry that an update removes.
-pub(crate) fn print_unreadable_users(users: &[UnreadableUser], sources: &Sources, io: &mut Io<'_>) {
+pub fn print_unreadable_users(users: &[UnreadableUser], sources: &Sources, io: &mut Io<'_>) {
     for user in users {
         io.complain(&format!(
             "{}: the update of {} may affect this object: {}",
@@ -82,7 +83,7 @@ pub(crate) fn print_unreadable_users(users: &[UnreadableUser], sources: &Sources
 }
 
 /// Prints the objects that match several stored objects. Returns whether there are any.
-pub(crate) fn print_ambiguous_pairings(
+pub fn print_ambiguous_pairings(
     groups: &[AmbiguousPairing],
     sources: &Sources,
     io: &mut Io<'_>,
@@ -94,7 +95,7 @@ pub(crate) fn print_ambiguous_pairings(
 }
 
 /// Prints an object's first decoding error, if it has any.
-pub(crate) fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, io: &mut Io<'_>) {
+pub fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, io: &mut Io<'_>) {
     let Some((first, rest)) = item.shape.split_first() else {
         return;
     };
@@ -111,7 +112,7 @@ pub(crate) fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, 
 
 /// Explains why a profile cannot be shown as a table, if `errors` do not account for a value that
 /// is unreadable in it or its parent.
-pub(crate) fn explain_unusable(
+pub fn explain_unusable(
     profile: ProfileObjects<'_>,
     errors: &ProfileErrors,
     sources: &Sources,
@@ -125,7 +126,7 @@ pub(crate) fn explain_unusable(
 
 /// Prints the first syntax and decoding errors of each file in `only` (default: all files), and
 /// returns the files that have any. `has_result` says whether the command continues without them.
-pub(crate) fn print_decoding_errors(
+pub fn print_decoding_errors(
     (snapshot, stored): (&Snapshot<'_>, &Landscape<'_>),
     settings: &Settings,
     only: Option<&[FileId]>,

@@ -7,36 +7,36 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::embedded::extract_manifests;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages;
+use cpcap_base::shell::quote_argument;
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml;
+use cpcap_host::Io;
+use cpcap_host::disk::{PERMISSION_DENIED, describe_io_error};
+use cpcap_host::memory;
+use cpcap_host::paths::{matches_patterns, normalize_path, resolve_argument};
 use ignore::WalkBuilder;
 use ignore::gitignore::Gitignore;
 
-use crate::analysis::embedded::extract_manifests;
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages;
-use crate::base::shell::quote_argument;
-use crate::base::source::{Source, Sources};
-use crate::base::yaml;
-use crate::host::Io;
-use crate::host::disk::{PERMISSION_DENIED, describe_io_error};
-use crate::host::memory;
-use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
-use crate::input::flags::InputArgs;
-use crate::input::patches;
-use crate::input::repository::{
+use crate::flags::InputArgs;
+use crate::patches;
+use crate::repository::{
     Confinement, SkippedFiles, find_secret_files, find_skipped_tracked_files, walk_directory,
 };
-use crate::input::values;
+use crate::values;
 
 /// A path that could not be read.
 #[derive(Clone, Debug)]
-pub(crate) struct UnreadablePath {
+pub struct UnreadablePath {
     pub path: String,
     pub reason: String,
     pub kind: UnreadableKind,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum UnreadableKind {
+pub enum UnreadableKind {
     Path,
     /// The reason is a whole message that names the source.
     Unrendered,
@@ -136,10 +136,7 @@ pub(crate) fn collect_inputs(
 
 /// Expands a file, a directory or a glob. A directory yields everything below it, whatever its name
 /// or type, except git's own files. Returns the display name and the absolute path of each file.
-pub(crate) fn find_files(
-    path: &Path,
-    cwd: &Path,
-) -> Result<Vec<(String, PathBuf)>, UnreadablePath> {
+pub fn find_files(path: &Path, cwd: &Path) -> Result<Vec<(String, PathBuf)>, UnreadablePath> {
     let exclude = Gitignore::empty();
     let mut search = FileSearch {
         is_wanted: |root, path| {
@@ -258,7 +255,7 @@ fn check_memory(
 
 /// The reason why a file or stdin could not be read.
 #[derive(Debug)]
-pub(crate) enum FileReadError {
+pub enum FileReadError {
     Io(std::io::Error),
     TooLarge { limit: u64 },
 }
@@ -290,7 +287,7 @@ pub(crate) fn read_file(
 }
 
 /// Reads a file of at most `limit` bytes.
-pub(crate) fn read_path(path: &Path, limit: u64) -> Result<Vec<u8>, FileReadError> {
+pub fn read_path(path: &Path, limit: u64) -> Result<Vec<u8>, FileReadError> {
     let mut file = File::open(path).map_err(FileReadError::Io)?;
     // For pipes and devices, the size is only a hint.
     let size = file.metadata().map_or(0, |data| data.len()).min(limit);
@@ -509,7 +506,7 @@ fn expand_glob(
 }
 
 /// Whether `path` has the extension of a YAML or JSON file.
-pub(crate) fn has_manifest_extension(path: &Path) -> bool {
+pub fn has_manifest_extension(path: &Path) -> bool {
     let extension = path.extension().and_then(|extension| extension.to_str());
     extension.is_some_and(|extension| {
         ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
@@ -556,7 +553,7 @@ fn describe_search_error(error: &std::io::Error) -> String {
 
 /// Returns the display name of a path: no leading `./`, forward slashes, and `\xNN` for invalid
 /// UTF-8.
-pub(crate) fn format_path(path: &Path) -> String {
+pub fn format_path(path: &Path) -> String {
     let mut text = String::new();
     for part in path.as_os_str().as_encoded_bytes().utf8_chunks() {
         text += part.valid();
@@ -578,7 +575,7 @@ fn is_escaped(path: &Path) -> bool {
 }
 
 /// Normalises an absolute path, so that it identifies the file regardless of how it was spelled.
-pub(crate) fn absolute_name(path: &Path) -> String {
+pub fn absolute_name(path: &Path) -> String {
     format_path(&normalize_path(path))
 }
 

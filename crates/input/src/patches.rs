@@ -4,10 +4,10 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
-use crate::analysis::landscape::kustomize::{
+use cpcap_analysis::landscape::kustomize::{
     KUSTOMIZATION_FILE_NAMES, listed_patches, normalize_path,
 };
-use crate::base::yaml;
+use cpcap_base::yaml;
 
 /// The maximum size of a kustomization file.
 const MAX_FILE_SIZE: u64 = 1 << 20;
@@ -15,7 +15,7 @@ const MAX_FILE_SIZE: u64 = 1 << 20;
 const MAX_ANCESTORS: usize = 8;
 
 /// Finds the nearest kustomization that lists `path` as a patch.
-pub(crate) fn find_kustomization(path: &Path) -> Option<String> {
+pub fn find_kustomization(path: &Path) -> Option<String> {
     let canonical = path.canonicalize().ok()?;
     let directories = canonical.ancestors().skip(1).take(MAX_ANCESTORS);
     let files =

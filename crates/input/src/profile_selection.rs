@@ -6,19 +6,20 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
-use crate::analysis::messages::describe_object;
-use crate::analysis::messages::suggestion::format_suggestion;
-use crate::base::shell::quote_path_argument;
-use crate::base::source::{Source, Sources};
-use crate::host::paths::resolve_argument;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs::{self, filter_stored};
-use crate::input::reader::InputReader;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_analysis::messages::describe_object;
+use cpcap_analysis::messages::suggestion::format_suggestion;
+use cpcap_base::shell::quote_path_argument;
+use cpcap_base::source::{Source, Sources};
+use cpcap_host::paths::resolve_argument;
+use cpcap_host::{CliError, CliResult, Io};
+
+use crate::inputs::{self, filter_stored};
+use crate::reader::InputReader;
 
 /// The profiles that `--profile` selects.
 #[derive(Clone, Default)]
-pub(crate) struct ProfileSelection {
+pub struct ProfileSelection {
     values: Vec<PathBuf>,
     /// Whether the profiles are only used to resolve the references of Shoots.
     is_context: bool,
@@ -43,13 +44,13 @@ impl ProfileSelection {
     }
 
     /// Whether a profile in the primary files is selected. Without names, all of them are.
-    pub(crate) fn includes(&self, item: &DecodedObject<'_>) -> bool {
+    pub fn includes(&self, item: &DecodedObject<'_>) -> bool {
         self.names.is_empty() || self.names_profile(item)
     }
 
     /// Warns if `--profile` is given, but `edited` is only selected because one of the positional
     /// `paths` has it.
-    pub(crate) fn warn_if_passed_over(
+    pub fn warn_if_passed_over(
         &self,
         edited: &DecodedObject<'_>,
         paths: &[PathBuf],
@@ -71,12 +72,7 @@ impl ProfileSelection {
 
     /// For commands that edit every input: warns if `--profile` is given, but some `edited` files are
     /// only selected by the positional `paths`.
-    pub(crate) fn warn_about_other_files(
-        &self,
-        edited: &[&Source],
-        paths: &[PathBuf],
-        io: &mut Io<'_>,
-    ) {
+    pub fn warn_about_other_files(&self, edited: &[&Source], paths: &[PathBuf], io: &mut Io<'_>) {
         // A name has already turned the other files into context.
         if paths.is_empty() || self.paths.is_empty() || self.has_names() {
             return;
@@ -111,14 +107,14 @@ impl ProfileSelection {
     }
 
     /// For commands that report on whole files: warns if that includes unselected profiles.
-    pub(crate) fn warn_about_shared_file(&self, io: &mut Io<'_>) {
+    pub fn warn_about_shared_file(&self, io: &mut Io<'_>) {
         if let Some(file) = &self.shared_file {
             io.complain(&format!("warning: the other profiles in {file} are included too"));
         }
     }
 
     /// For commands that edit whole files: fails if that would include unselected profiles.
-    pub(crate) fn require_whole_files(&self) -> CliResult<()> {
+    pub fn require_whole_files(&self) -> CliResult<()> {
         match &self.shared_file {
             Some(file) => Err(CliError::usage(format!(
                 "{file} also contains other profiles; pass its path to edit all of them, or use \
@@ -137,7 +133,7 @@ impl ProfileSelection {
     }
 
     /// Returns the profile name, if exactly one was given.
-    pub(crate) fn single_name(&self) -> Option<&str> {
+    pub fn single_name(&self) -> Option<&str> {
         match &self.names[..] {
             [name] => Some(name),
             _ => None,

@@ -5,24 +5,24 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Gates;
+use cpcap_base::config::file::{Configuration, LandscapeConfig, ManifestSource};
+use cpcap_base::source::Sources;
+use cpcap_host::paths::{find_checkout_root, identify_path, normalize_path};
+use cpcap_host::{CliResult, Io};
 use ignore::gitignore::Gitignore;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::Gates;
-use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource};
-use crate::base::source::Sources;
-use crate::host::paths::{find_checkout_root, identify_path, normalize_path};
-use crate::host::{CliResult, Io};
-use crate::input::exports::ExportPlan;
-use crate::input::flags::InputArgs;
-use crate::input::inputs::{self, UnreadablePath};
-use crate::input::settings::args::GateArgs;
-use crate::input::settings::server::configure_server;
-use crate::input::settings::{self, LoadedConfig};
+use crate::exports::ExportPlan;
+use crate::flags::InputArgs;
+use crate::inputs::{self, UnreadablePath};
+use crate::settings::args::GateArgs;
+use crate::settings::server::configure_server;
+use crate::settings::{self, LoadedConfig};
 
 /// Reads input files according to the flags and the configuration file.
 #[derive(Clone)]
-pub(crate) struct InputReader<'a> {
+pub struct InputReader<'a> {
     options: &'a InputArgs,
     config: Option<LoadedConfig>,
     /// The landscapes that the command line names, which count if none are configured.
@@ -39,11 +39,7 @@ pub(crate) struct InputReader<'a> {
 
 impl<'a> InputReader<'a> {
     /// Loads the configuration file, if there is one. `with` has the values of `--with`.
-    pub(crate) fn new(
-        options: &'a InputArgs,
-        with: &[PathBuf],
-        io: &mut Io<'_>,
-    ) -> CliResult<Self> {
+    pub fn new(options: &'a InputArgs, with: &[PathBuf], io: &mut Io<'_>) -> CliResult<Self> {
         let mut config = settings::load_config(&options.file, io)?;
         if let Some(config) = &mut config {
             config.confine_inputs(options, with, io)?;
@@ -61,11 +57,11 @@ impl<'a> InputReader<'a> {
         })
     }
 
-    pub(crate) fn options(&self) -> &'a InputArgs {
+    pub fn options(&self) -> &'a InputArgs {
         self.options
     }
 
-    pub(crate) fn landscapes(&self) -> &[LandscapeConfig] {
+    pub fn landscapes(&self) -> &[LandscapeConfig] {
         match self.config().map(|config| &config.file.landscapes) {
             Some(configured) if !configured.is_empty() => configured,
             _ => &self.declared,
@@ -78,12 +74,12 @@ impl<'a> InputReader<'a> {
     }
 
     /// Whether a flag, the input or the configuration file asks for rendering.
-    pub(crate) fn renders(&self) -> bool {
+    pub fn renders(&self) -> bool {
         self.renders_any_path() || !self.landscapes().is_empty()
     }
 
     /// Whether files select whole landscapes too, and not only directories.
-    pub(crate) fn renders_any_path(&self) -> bool {
+    pub fn renders_any_path(&self) -> bool {
         self.finds_sources() || self.options.landscapes.landscape.is_some()
     }
 
@@ -122,13 +118,13 @@ impl<'a> InputReader<'a> {
     }
 
     /// Whether a landscape has a chart, a kustomization or a deployer.
-    pub(crate) fn lists_rendered_sources(&self) -> bool {
+    pub fn lists_rendered_sources(&self) -> bool {
         let mut sources = self.landscapes().iter().flat_map(|landscape| &landscape.sources);
         sources.any(|source| !matches!(source, ManifestSource::Path(_)))
     }
 
     /// Returns a reader that uses the Gardener version and feature gates of a landscape.
-    pub(crate) fn for_landscape(&self, name: Option<&str>) -> Self {
+    pub fn for_landscape(&self, name: Option<&str>) -> Self {
         let mut reader = self.clone();
         let landscape =
             self.landscapes().iter().find(|landscape| name == Some(landscape.name.as_str()));
@@ -155,7 +151,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Returns a reader that uses another revision of the configuration file.
-    pub(crate) fn with_config(&self, file: &Configuration) -> Self {
+    pub fn with_config(&self, file: &Configuration) -> Self {
         let mut reader = self.clone();
         if let Some(config) = &mut reader.config {
             config.file = file.clone();
@@ -163,25 +159,25 @@ impl<'a> InputReader<'a> {
         reader
     }
 
-    pub(crate) fn config(&self) -> Option<&LoadedConfig> {
+    pub fn config(&self) -> Option<&LoadedConfig> {
         self.config.as_ref()
     }
 
-    pub(crate) fn exports(&self) -> &ExportPlan {
+    pub fn exports(&self) -> &ExportPlan {
         &self.exports
     }
 
-    pub(crate) fn exports_mut(&mut self) -> &mut ExportPlan {
+    pub fn exports_mut(&mut self) -> &mut ExportPlan {
         &mut self.exports
     }
 
     /// Returns the patterns that directory searches skip.
-    pub(crate) fn exclude(&self) -> &Gitignore {
+    pub fn exclude(&self) -> &Gitignore {
         &self.exclude
     }
 
     /// Returns the `with` paths of the configuration file, relative to `cwd`, except for exports.
-    pub(crate) fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
+    pub fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
         let Some(config) = self.config() else {
             return Vec::new();
         };
@@ -191,7 +187,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Reads primary input files.
-    pub(crate) fn read(
+    pub fn read(
         &self,
         paths: &[PathBuf],
         sources: &mut Sources,
@@ -265,7 +261,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Calls [`configure_server`], and prints each warning once.
-    pub(crate) fn configure_server(
+    pub fn configure_server(
         &self,
         flags: &GateArgs,
         inputs: &[InputFile],
@@ -280,7 +276,7 @@ impl<'a> InputReader<'a> {
     }
 
     /// Records that a source which the result depends on was not rendered. That fails the command.
-    pub(crate) fn report_unrendered(&self, message: &str) {
+    pub fn report_unrendered(&self, message: &str) {
         let mut messages = self.unrendered.borrow_mut();
         if !messages.iter().any(|known| known == message) {
             messages.push(message.to_owned());

@@ -3,14 +3,14 @@
 use std::fs;
 use std::path::Path;
 
+use cpcap_base::yaml::decode_text;
 use serde_json::Value;
 
-use crate::base::yaml::decode_text;
-use crate::input::inputs::has_manifest_extension;
-use crate::input::repository::FileTree;
+use crate::inputs::has_manifest_extension;
+use crate::repository::FileTree;
 
 /// Lists the reports that git does not track, and that therefore cannot come from a pull request.
-pub(crate) fn list_saved_reports(tree: &FileTree, base: &FileTree) -> Vec<String> {
+pub fn list_saved_reports(tree: &FileTree, base: &FileTree) -> Vec<String> {
     let untracked = tree
         .files_in("")
         .into_iter()
@@ -20,7 +20,7 @@ pub(crate) fn list_saved_reports(tree: &FileTree, base: &FileTree) -> Vec<String
     reports.map(str::to_owned).collect()
 }
 
-pub(crate) fn is_saved_report(path: &Path, max_size: u64) -> bool {
+pub fn is_saved_report(path: &Path, max_size: u64) -> bool {
     let is_readable = path.metadata().is_ok_and(|file| file.is_file() && file.len() <= max_size);
     let bytes = if is_readable { fs::read(path).ok() } else { None };
     let Some(text) = bytes.and_then(|bytes| decode_text(bytes).ok()) else {

@@ -3,24 +3,24 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::config::{self, ProviderRules};
-use crate::base::finding::Severity;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::spelling;
-use crate::base::model::time::Time;
-use crate::base::release::GardenerRelease;
-use crate::base::text::LONGEST;
-use crate::gardener::matching::{NamePattern, VersionPattern};
-use crate::gardener::provider;
-use crate::host::{CliError, CliResult};
-use crate::linter::rules;
-use crate::linter::rules::suggestions::{did_you_mean, selectors};
-use crate::output::views::verbs::RbacSubject;
+use cpcap_analysis::uses::{EntryKey, EntryKind};
+use cpcap_base::config::{self, ProviderRules};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::spelling;
+use cpcap_base::model::time::Time;
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::text::LONGEST;
+use cpcap_gardener::matching::{NamePattern, VersionPattern};
+use cpcap_gardener::provider;
+use cpcap_host::{CliError, CliResult};
+use cpcap_linter::rules;
+use cpcap_linter::rules::suggestions::{did_you_mean, selectors};
+use cpcap_output::views::verbs::RbacSubject;
 
 /// An invalid option value.
 #[derive(Debug)]
-pub(crate) enum ValueError {
+pub enum ValueError {
     /// The value does not have the expected syntax.
     Syntax { problem: Option<String>, expected: &'static str },
     /// The value is not one of the known names. `hint` continues the sentence.
@@ -39,7 +39,7 @@ impl ValueError {
     }
 
     /// Suggests the closest of the `known` names, or lists all of them.
-    pub(crate) fn unknown<'a>(
+    pub fn unknown<'a>(
         kind: &'static str,
         name: &str,
         known: impl IntoIterator<Item = &'a str>,
@@ -70,14 +70,14 @@ impl std::error::Error for ValueError {}
 
 /// An absolute time, or a duration from now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TimeArg {
+pub enum TimeArg {
     At(Time),
     /// This number of seconds from now.
     In(i64),
 }
 
 impl TimeArg {
-    pub(crate) fn resolve(self, now: Time) -> Time {
+    pub fn resolve(self, now: Time) -> Time {
         match self {
             Self::At(time) => time,
             Self::In(seconds) => Time::from_unix(now.unix().saturating_add(seconds)),
@@ -85,7 +85,7 @@ impl TimeArg {
     }
 
     /// Resolves `when`, defaulting to `now`.
-    pub(crate) fn or_now(when: Option<Self>, now: Time) -> Time {
+    pub fn or_now(when: Option<Self>, now: Time) -> Time {
         when.map_or(now, |when| when.resolve(now))
     }
 }
@@ -94,7 +94,7 @@ impl TimeArg {
 const MAX_HOURS: i64 = 1000 * 366 * 24;
 
 /// Parses an RFC 3339 timestamp, a date (midnight UTC), or a duration such as `90d`, `2w` or `12h`.
-pub(crate) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
+pub fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
     if let (10, Ok(midnight)) = (text.len(), Time::parse_now(&format!("{text}T00:00:00Z"))) {
         return Ok(TimeArg::At(midnight));
     }
@@ -146,7 +146,7 @@ pub(crate) fn parse_severity_override(text: &str) -> Result<(String, Severity), 
 }
 
 /// Parses a rule name, a group name or `all`.
-pub(crate) fn parse_rule_selector(text: &str) -> Result<String, ValueError> {
+pub fn parse_rule_selector(text: &str) -> Result<String, ValueError> {
     if rules::all().any(|rule| config::selector_specificity(text, rule.name).is_some()) {
         return Ok(text.to_owned());
     }
@@ -186,7 +186,7 @@ pub(crate) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueErro
 }
 
 /// Parses one value of a capability, `NAME=VALUE`.
-pub(crate) fn parse_capability_value(text: &str) -> Result<(String, String), ValueError> {
+pub fn parse_capability_value(text: &str) -> Result<(String, String), ValueError> {
     let parts = text.split_once('=').filter(|(name, value)| !name.is_empty() && !value.is_empty());
     let (name, value) = parts.ok_or(ValueError::expected("NAME=VALUE, such as generation=gen1"))?;
     Ok((name.to_owned(), value.to_owned()))
@@ -207,7 +207,7 @@ pub(crate) fn parse_path_pattern(text: &str) -> Result<String, ValueError> {
     }
 }
 
-pub(crate) fn parse_classification(text: &str) -> Result<Classification, ValueError> {
+pub fn parse_classification(text: &str) -> Result<Classification, ValueError> {
     let known = Classification::ALL.map(Classification::as_str);
     Classification::parse(text).ok_or_else(|| ValueError::unknown("classification", text, known))
 }
@@ -253,7 +253,7 @@ pub(crate) fn format_size(bytes: u64) -> String {
 
 /// Splits the positional arguments of `add` and `retire` into the profile entry and the input paths.
 /// `usage` shows the syntax for an image version.
-pub(crate) fn parse_entry<'a>(
+pub fn parse_entry<'a>(
     kind: EntryKind,
     words: &'a [String],
     usage: &str,
@@ -285,12 +285,12 @@ pub(crate) fn parse_entry<'a>(
 }
 
 /// Parses an RBAC user name.
-pub(crate) fn parse_user(text: &str) -> Result<RbacSubject, ValueError> {
+pub fn parse_user(text: &str) -> Result<RbacSubject, ValueError> {
     parse_name(text).map(RbacSubject::User)
 }
 
 /// Parses an RBAC group name.
-pub(crate) fn parse_group(text: &str) -> Result<RbacSubject, ValueError> {
+pub fn parse_group(text: &str) -> Result<RbacSubject, ValueError> {
     parse_name(text).map(RbacSubject::Group)
 }
 
@@ -303,7 +303,7 @@ fn parse_name(text: &str) -> Result<String, ValueError> {
 }
 
 /// Parses a service account, `NAMESPACE:NAME`.
-pub(crate) fn parse_service_account(text: &str) -> Result<RbacSubject, ValueError> {
+pub fn parse_service_account(text: &str) -> Result<RbacSubject, ValueError> {
     let name = text.trim_prefix("system:serviceaccount:");
     match name.split_once(':') {
         Some((namespace, name))
@@ -320,13 +320,13 @@ pub(crate) fn parse_service_account(text: &str) -> Result<RbacSubject, ValueErro
 
 /// The value of `--image`: `NAME` or `NAME:VERSION`.
 #[derive(Clone, Debug)]
-pub(crate) struct ImageSelector {
+pub struct ImageSelector {
     name: NamePattern,
     version: Option<VersionPattern>,
 }
 
 impl ImageSelector {
-    pub(crate) fn parse(text: &str) -> Result<Self, ValueError> {
+    pub fn parse(text: &str) -> Result<Self, ValueError> {
         let (name, version) = match text.split_once(':') {
             Some(("", _) | (_, "")) => return Err(ValueError::expected("NAME or NAME:VERSION")),
             Some((name, version)) => (name, Some(version)),
@@ -341,12 +341,12 @@ impl ImageSelector {
         })
     }
 
-    pub(crate) fn names(images: &[Self]) -> Vec<NamePattern> {
+    pub fn names(images: &[Self]) -> Vec<NamePattern> {
         images.iter().map(|image| image.name.clone()).collect()
     }
 
     /// Combines the versions in `images` with those of `--version`, which apply to every image.
-    pub(crate) fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
+    pub fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
         let mut versions = shared.to_vec();
         if images.iter().any(|image| image.version.is_some()) {
             let any_version =
@@ -361,7 +361,7 @@ impl ImageSelector {
 }
 
 /// Parses `1.35` or `v1.35.2` into the minor version.
-pub(crate) fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
+pub fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
     let supported = GardenerRelease::ASSUMED.kubernetes_minors();
     let newest = supported.map_or(0, |minors| *minors.end());
     config::gardener_minor(text).ok().filter(|minor| *minor <= newest).ok_or_else(|| {

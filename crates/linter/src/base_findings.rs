@@ -2,15 +2,16 @@
 
 use std::collections::HashMap;
 
-use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
-use crate::base::finding::Finding;
-use crate::base::model::object::list_item_path;
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::find_diagnostic_kind;
+use cpcap_base::diagnostic::{DiagnosticKind, MistakeKind};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::list_item_path;
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::find_diagnostic_kind;
 
 /// What is known about the manifest of an object in the two revisions.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ManifestState {
+pub enum ManifestState {
     Untouched,
     PossiblyEdited,
 }
@@ -41,7 +42,7 @@ fn list_identities(finding: &Finding, state: ManifestState) -> [Option<Identity<
 
 /// Returns, for each of the `findings` of one object, the position of the same finding in `base`.
 /// A position is returned twice only if its members are now split among several findings.
-pub(crate) fn find_in_base(
+pub fn find_in_base(
     findings: &[&Finding],
     base: &[&Finding],
     state: ManifestState,

@@ -1,9 +1,10 @@
 //! Lint rules, the lint pipeline and suppressions.
 
-pub(crate) mod base_findings;
-pub(crate) mod lint;
-pub(crate) mod neighbors;
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
+pub mod base_findings;
+pub mod lint;
+pub mod neighbors;
 #[doc(hidden)]
-#[doc(hidden)]
-pub(crate) mod rules;
-pub(crate) mod suppress;
+pub mod rules;
+pub mod suppress;

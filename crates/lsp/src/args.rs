@@ -1,9 +1,8 @@
 //! The arguments of `cpcap lsp`.
 
 use clap::Args;
-
-use crate::input::flags::{ClockArgs, InputArgs, PreviewArgs};
-use crate::input::settings::args::SettingsArgs;
+use cpcap_input::flags::{ClockArgs, InputArgs, PreviewArgs};
+use cpcap_input::settings::args::SettingsArgs;
 
 /// Run the language server.
 ///
@@ -16,7 +15,7 @@ use crate::input::settings::args::SettingsArgs;
     mut_arg("deny", |arg| arg.hide(true)),
     mut_arg("stdin_filename", |arg| arg.hide(true))
 )]
-pub(crate) struct LspArgs {
+pub struct LspArgs {
     /// Diagnose the setup in this directory and exit.
     #[arg(long)]
     pub check: bool,

@@ -10,8 +10,8 @@ use lsp_types::{
 use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
-use crate::lsp::features::{self, PositionEncoding};
-use crate::lsp::plain_text;
+use crate::features::{self, PositionEncoding};
+use crate::plain_text;
 
 /// The client capabilities that the server adapts to.
 #[derive(Clone, Copy, Debug, Default)]

@@ -2,15 +2,15 @@
 
 use std::path::Path;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::{ConfigProblem, Configuration, NAME};
+use cpcap_base::config::{Gates, known_gate};
+use cpcap_base::source::{Source, Sources, Span};
+use cpcap_input::repository::Confinement;
+use cpcap_input::settings::validate_config;
 use lsp_types::{Diagnostic, DiagnosticSeverity};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::{ConfigProblem, Configuration, NAME};
-use crate::base::config::{Gates, known_gate};
-use crate::base::source::{Source, Sources, Span};
-use crate::input::repository::Confinement;
-use crate::input::settings::validate_config;
-use crate::lsp::features::{self, PositionEncoding};
+use crate::features::{self, PositionEncoding};
 
 /// Whether a file is a configuration file.
 pub(super) fn is_config(path: &Path) -> bool {

@@ -3,6 +3,9 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
+use cpcap_base::model::time::Time;
+use cpcap_base::source::FileId;
+use cpcap_linter::lint::LintOutcome;
 use lsp_types::notification::PublishDiagnostics;
 use lsp_types::request as requests;
 use lsp_types::{
@@ -16,11 +19,8 @@ use serde_json::Value as Json;
 use super::folder::AnalysisScope;
 use super::server::{CachedFindings, INTERNAL_ERROR, LanguageServer, OpenDocument};
 use super::uris::ClientDocuments;
-use crate::base::model::time::Time;
-use crate::base::source::FileId;
-use crate::linter::lint::LintOutcome;
-use crate::lsp::features::{self, ActionRequest, DocumentAnalysis, DocumentUris, FileRewrites};
-use crate::lsp::{config, uris};
+use crate::features::{self, ActionRequest, DocumentAnalysis, DocumentUris, FileRewrites};
+use crate::{config, uris};
 
 impl LanguageServer<'_> {
     pub(super) fn open(&mut self, uri: Uri, version: i32, text: &str) {

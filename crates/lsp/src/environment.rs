@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use crate::base::model::time::Time;
-use crate::lsp::args::LspArgs;
+use cpcap_base::model::time::Time;
+
+use crate::args::LspArgs;
 
 /// The server's arguments and process environment.
 #[derive(Clone, Copy)]

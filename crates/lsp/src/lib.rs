@@ -1,15 +1,16 @@
 //! `cpcap lsp`: the language server's main loop. One thread handles all messages, so responses
 //! always reflect the latest edit.
 
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
 #![allow(clippy::disallowed_methods, reason = "the server reads the files of its workspace")]
 
-pub(crate) mod args;
+pub mod args;
 mod capabilities;
 mod catalog_files;
 mod config;
 mod documents;
 mod environment;
-pub(crate) mod features;
+pub mod features;
 mod folder;
 mod framing;
 mod plain_text;
@@ -24,16 +25,10 @@ mod tests;
 mod uris;
 mod workspace;
 
-pub use features::PositionConverter;
-pub use features::PositionEncoding;
-pub use features::analyze_document;
-pub use features::apply_changes;
-pub use features::completions;
-pub use features::folds;
-pub use features::hover;
-pub use features::lenses;
-pub use features::renamable;
-pub use features::symbols;
+pub use features::{
+    PositionConverter, PositionEncoding, analyze_document, apply_changes, completions, folds,
+    hover, lenses, renamable, symbols,
+};
 use std::collections::VecDeque;
 use std::io::{self, BufReader, Write};
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -42,10 +37,10 @@ use std::time::Duration;
 
 use lsp_server::Message;
 
-use crate::host::io::system_time;
-use crate::host::{Exit, Io, disk};
-use crate::input::values::TimeArg;
 use args::LspArgs;
+use cpcap_host::io::system_time;
+use cpcap_host::{Exit, Io, disk};
+use cpcap_input::values::TimeArg;
 use environment::ServerEnvironment;
 use framing::IncomingFrame;
 use server::{LanguageServer, LoopControl};
@@ -56,7 +51,7 @@ const DEBOUNCE: Duration = Duration::from_millis(60);
 /// The maximum number of queued messages. Beyond it, the client blocks.
 const MAX_QUEUED_MESSAGES: usize = 1024;
 
-pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     if args.check {
         return self_check::run(args, io);
     }

@@ -1,13 +1,13 @@
 //! Writes rule documentation to temporary files, because an editor can only open a URI. Not needed
 //! if the build has a documentation URL.
 
+use cpcap_base::manual::rule_url;
+use cpcap_host::disk;
+use cpcap_output::views::rule_page::adapt_page;
 use lsp_types::Uri;
 
-use crate::base::manual::rule_url;
-use crate::host::disk;
-use crate::lsp::features;
-use crate::lsp::uris;
-use crate::output::views::rule_page::adapt_page;
+use crate::features;
+use crate::uris;
 
 /// A temporary directory that is created on first use and removed on exit.
 #[derive(Default)]

@@ -3,14 +3,14 @@
 use std::path::Path;
 use std::rc::Rc;
 
+use cpcap_base::sanitize::escape_prose;
+use cpcap_input::inputs::absolute_name;
 use lsp_types::notification::ShowMessage;
 use lsp_types::{MessageType, ShowMessageParams, Uri};
 
 use super::rendering::RenderedFolder;
 use super::server::{INTERNAL_ERROR, LanguageServer};
 use super::uris;
-use crate::base::sanitize::escape_prose;
-use crate::input::inputs::absolute_name;
 
 impl LanguageServer<'_> {
     /// Schedules the folders that may depend on a file which has changed on disk.

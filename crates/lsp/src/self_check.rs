@@ -3,6 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_files};
+use cpcap_base::source::FileId;
+use cpcap_host::io::system_time;
+use cpcap_host::{Exit, Io};
+use cpcap_input::values::TimeArg;
+use cpcap_linter::lint::describe_uncertainty;
 use lsp_server::{Message, Notification, Request, Response};
 use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request::{self as requests, Request as _};
@@ -12,16 +19,9 @@ use super::folder::LoadedFolder;
 use super::rendering::RenderTask;
 use super::server::LanguageServer;
 use super::uris;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_files};
-use crate::base::source::FileId;
-use crate::host::io::system_time;
-use crate::host::{Exit, Io};
-use crate::input::values::TimeArg;
-use crate::linter::lint::describe_uncertainty;
-use crate::lsp::args::LspArgs;
-use crate::lsp::environment::ServerEnvironment;
-use crate::lsp::features::check::{FolderReport, SuccessCount};
+use crate::args::LspArgs;
+use crate::environment::ServerEnvironment;
+use crate::features::check::{FolderReport, SuccessCount};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || TimeArg::or_now(args.clock.now, system_time());

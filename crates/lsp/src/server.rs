@@ -5,6 +5,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use cpcap_base::model::time::Time;
+use cpcap_base::source::FileId;
+use cpcap_linter::lint::LintOutcome;
 use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response};
 use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request::{self as requests, Request as _};
@@ -22,18 +25,15 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
-use crate::base::model::time::Time;
-use crate::base::source::FileId;
-use crate::linter::lint::LintOutcome;
-use crate::lsp::capabilities::ClientSupport;
-use crate::lsp::catalog_files::CatalogStamp;
-use crate::lsp::environment::ServerEnvironment;
-use crate::lsp::features::{self, HintOptions};
-use crate::lsp::folder::{AnalysisScope, LoadedFolder};
-use crate::lsp::plain_text::strip_markdown;
-use crate::lsp::rendering::BackgroundRenderer;
-use crate::lsp::rule_docs::RuleDocFiles;
-use crate::lsp::uris;
+use crate::capabilities::ClientSupport;
+use crate::catalog_files::CatalogStamp;
+use crate::environment::ServerEnvironment;
+use crate::features::{self, HintOptions};
+use crate::folder::{AnalysisScope, LoadedFolder};
+use crate::plain_text::strip_markdown;
+use crate::rendering::BackgroundRenderer;
+use crate::rule_docs::RuleDocFiles;
+use crate::uris;
 
 /// What the main loop does after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

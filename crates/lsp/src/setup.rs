@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use cpcap_analysis::garden::may_contain_garden;
 use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request as requests;
 use lsp_types::{
@@ -13,9 +14,8 @@ use serde_json::{Value as Json, json};
 
 use super::folder::LoadedFolder;
 use super::server::{LanguageServer, OpenDocument};
-use crate::analysis::garden::may_contain_garden;
-use crate::lsp::capabilities::ClientSupport;
-use crate::lsp::{config, uris};
+use crate::capabilities::ClientSupport;
+use crate::{config, uris};
 
 /// The files to watch.
 const FILES: &str = "**/*.{yaml,yml,json}";
@@ -206,7 +206,7 @@ impl LanguageServer<'_> {
     /// Registers for configuration changes.
     pub(super) fn watch_settings(&mut self) {
         if self.client.registers_settings {
-            let options = json!({"section": crate::lsp::features::SECTION});
+            let options = json!({"section": crate::features::SECTION});
             let method = notifications::DidChangeConfiguration::METHOD;
             self.register("settings", method, Some(options));
         }

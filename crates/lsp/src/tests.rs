@@ -5,6 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::Parser as _;
+use cpcap_base::model::time::Time;
+use cpcap_host::io::system_time;
 use lsp_server::{ErrorCode, Message, Notification, Request, Response};
 use serde_json::{Value as Json, json};
 
@@ -12,12 +14,10 @@ use super::args::LspArgs;
 use super::environment::ServerEnvironment;
 use super::server::LanguageServer;
 use super::uris;
-use crate::base::model::time::Time;
-use crate::host::io::system_time;
-use crate::lsp::features::READINGS;
+use crate::features::READINGS;
 
-const PROFILE: &str = include_str!("../../testdata/fixtures/maintain/profile.yaml");
-const SHOOTS: &str = include_str!("../../testdata/fixtures/maintain/shoots.yaml");
+const PROFILE: &str = include_str!("../../../testdata/fixtures/maintain/profile.yaml");
+const SHOOTS: &str = include_str!("../../../testdata/fixtures/maintain/shoots.yaml");
 
 #[derive(clap::Parser)]
 struct TestCommandLine {

@@ -1,8 +1,9 @@
 //! Converts between paths and `file:` URIs (RFC 8089).
 
-use crate::base::source::{FileId, Sources};
-use crate::edit::Protection;
-use crate::lsp::features::DocumentUris;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::Protection;
+
+use crate::features::DocumentUris;
 
 use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};

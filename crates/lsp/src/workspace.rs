@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use cpcap_base::source::FileId;
 use lsp_types::{
     Diagnostic, FullDocumentDiagnosticReport, UnchangedDocumentDiagnosticReport, Uri,
     WorkspaceDiagnosticParams, WorkspaceDiagnosticReport, WorkspaceDocumentDiagnosticReport,
@@ -10,8 +11,7 @@ use lsp_types::{
 };
 
 use super::server::{LanguageServer, OpenDocument};
-use crate::base::source::FileId;
-use crate::lsp::features::{self, DocumentUris};
+use crate::features::{self, DocumentUris};
 
 impl LanguageServer<'_> {
     /// Reports each file that has or previously had diagnostics. Unchanged results are not resent.

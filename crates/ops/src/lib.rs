@@ -1,15 +1,15 @@
 //! The computation behind each command, built on analysis and linting.
 
-pub(crate) mod add;
-pub(crate) mod check;
-pub(crate) mod editing;
-pub(crate) mod lint;
-pub(crate) mod maintain;
-pub(crate) mod match_;
-#[doc(hidden)]
-pub(crate) mod migrate;
-pub(crate) mod projects;
-pub(crate) mod resolve;
-pub(crate) mod retire;
-pub(crate) mod risk;
-pub(crate) mod table;
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
+pub mod add;
+pub mod check;
+pub mod editing;
+pub mod lint;
+pub mod maintain;
+pub mod match_;
+pub mod migrate;
+pub mod projects;
+pub mod resolve;
+pub mod retire;
+pub mod table;

@@ -3,27 +3,27 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::image_version;
-use crate::analysis::messages::kubelets::{describe_restriction, name_restricted_versions};
-use crate::analysis::messages::losses::describe_regions;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::grouping::group_by_key;
-use crate::base::memo::Memo;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::time::Time;
-use crate::gardener::flavor_map::comparison::MappedPair;
-use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
-use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::gardener::matching::{IndexedImageVersion, Matcher, select_bastion};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::image_version;
+use cpcap_analysis::messages::kubelets::{describe_restriction, name_restricted_versions};
+use cpcap_analysis::messages::losses::describe_regions;
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::flavor_map::comparison::MappedPair;
+use cpcap_gardener::flavor_map::kubelets::list_kubelet_restrictions;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+use cpcap_gardener::matching::{IndexedImageVersion, Matcher, select_bastion};
 
 /// The parents whose own answer is shown, and that have children among the selected profiles.
-pub(crate) struct ShownParents<'a>(Vec<ShownParent<'a>>);
+pub struct ShownParents<'a>(Vec<ShownParent<'a>>);
 
-pub(crate) struct ShownParent<'a> {
+pub struct ShownParent<'a> {
     pub indexed: IndexedProfile<'a>,
     /// Whether each of its pairs runs in the requested regions. Children reuse these answers for
     /// their equivalent machine types.
@@ -31,14 +31,14 @@ pub(crate) struct ShownParent<'a> {
 }
 
 /// The requested entries of a child. Indices refer to its matcher.
-pub(crate) struct RequestedEntries<'r> {
+pub struct RequestedEntries<'r> {
     pub machines: &'r [usize],
     pub versions: &'r [usize],
     pub includes_kubernetes: bool,
     pub now: Time,
 }
 
-pub(crate) struct ProjectSummary {
+pub struct ProjectSummary {
     pub name: String,
     pub parent: String,
     /// Problems come first.
@@ -46,7 +46,7 @@ pub(crate) struct ProjectSummary {
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Difference {
+pub enum Difference {
     /// A machine type of the project runs none of the requested versions, or only expired ones.
     UnservedType(String),
     /// A version of the project does not run, or an inherited one that runs in the parent.
@@ -85,7 +85,7 @@ pub(crate) enum Difference {
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum MachineTypes {
+pub enum MachineTypes {
     /// All that are requested.
     All,
     One(String),
@@ -93,21 +93,21 @@ pub(crate) enum MachineTypes {
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Schedule {
+pub struct Schedule {
     pub classification: String,
     pub expires: Option<Time>,
 }
 
 /// Worst first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ProjectStatus {
+pub enum ProjectStatus {
     Fails,
     PartlyFails,
     Runs,
 }
 
 impl ProjectStatus {
-    pub(crate) fn new(differences: &[Difference]) -> Self {
+    pub fn new(differences: &[Difference]) -> Self {
         let statuses = differences.iter().map(|difference| match difference {
             Difference::UnservedType(_) | Difference::Default { version: None, .. } => Self::Fails,
             Difference::Failure { .. } | Difference::Restricted { .. } => Self::PartlyFails,
@@ -142,7 +142,7 @@ impl Schedule {
 
 impl<'a> ShownParents<'a> {
     /// `has_answer` says whether the request matches any entries of a parent.
-    pub(crate) fn new<'t: 'a>(
+    pub fn new<'t: 'a>(
         selected: &[ProfileObjects<'t>],
         snapshot: &'a Snapshot<'t>,
         has_answer: &dyn Fn(&Matcher<'_, '_>) -> bool,
@@ -163,7 +163,7 @@ impl<'a> ShownParents<'a> {
     }
 
     /// Returns `None` for a child that redefines a machine type of its parent, and so needs a full answer.
-    pub(crate) fn find(&self, child: &EffectiveProfile<'_>) -> Option<&ShownParent<'a>> {
+    pub fn find(&self, child: &EffectiveProfile<'_>) -> Option<&ShownParent<'a>> {
         let item = child.parent?;
         let parent =
             self.0.iter().find(|parent| parent.indexed.profile.item.is_same_object(item))?;
@@ -174,7 +174,7 @@ impl<'a> ShownParents<'a> {
 }
 
 /// `map` belongs to `child`, and has the requested regions.
-pub(crate) fn summarize_project(
+pub fn summarize_project(
     shown: &ShownParent<'_>,
     child: &EffectiveProfile<'_>,
     map: &FlavorMap<'_, '_>,
@@ -199,7 +199,7 @@ pub(crate) fn summarize_project(
 }
 
 /// Returns `None` if the project has a bastion of its own that does not run everywhere, which needs a full answer.
-pub(crate) fn summarize_bastion(
+pub fn summarize_bastion(
     parent: &IndexedProfile<'_>,
     child: &EffectiveProfile<'_>,
     map: &FlavorMap<'_, '_>,

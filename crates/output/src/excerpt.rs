@@ -5,6 +5,11 @@ use std::collections::HashMap;
 use std::fmt;
 use std::io;
 
+use cpcap_base::finding::Severity;
+use cpcap_base::sanitize;
+use cpcap_base::secrets::{FileKind, MaskedSource};
+use cpcap_base::source::{FileId, Place, Source, Sources, Span};
+use cpcap_base::text::KnownSecrets;
 use miette::{
     Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan, MietteError,
     MietteSpanContents, Severity as MietteSeverity, SourceCode, SourceSpan, SpanContents,
@@ -12,14 +17,9 @@ use miette::{
 };
 use textwrap::{WordSeparator, WordSplitter};
 
-use crate::base::finding::Severity;
-use crate::base::sanitize;
-use crate::base::secrets::{FileKind, MaskedSource};
-use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::base::text::KnownSecrets;
-use crate::output::TerminalOptions;
-use crate::output::runner_commands::escape_runner_commands;
-use crate::output::wrap::{LongWordPolicy, display_width, wrap_text};
+use crate::TerminalOptions;
+use crate::runner_commands::escape_runner_commands;
+use crate::wrap::{LongWordPolicy, display_width, wrap_text};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;

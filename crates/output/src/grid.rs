@@ -12,7 +12,7 @@ const LABEL_WIDTH: usize = 14;
 
 /// Rows of cells, interleaved with other blocks.
 #[derive(Clone, Debug)]
-pub(crate) struct Grid {
+pub struct Grid {
     /// The headings of the columns.
     pub heading: &'static [&'static str],
     /// The columns to omit if all their cells are empty.
@@ -28,7 +28,7 @@ pub(crate) struct Grid {
 
 /// A row of a grid.
 #[derive(Clone, Debug)]
-pub(crate) enum GridRow {
+pub enum GridRow {
     Cells(Vec<StyledText>),
     Between(DocumentBlock),
 }

@@ -3,10 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::sanitize::escape_prose;
 use maud::{Markup, html};
 use serde::Serialize;
-
-use crate::base::sanitize::escape_prose;
 
 use super::{
     Color, DefinitionEntry, Document, DocumentBlock, DocumentTable, Grid, GridRow, Paragraph,

@@ -2,22 +2,21 @@
 
 use std::io::{self, BufWriter, Write};
 
+use cpcap_base::secrets::hide_logins;
 use serde::Serialize;
 use serde_json::Serializer;
 use serde_json::ser::{CompactFormatter, Formatter, PrettyFormatter};
-
-use crate::base::secrets::hide_logins;
 
 /// Writes pretty-printed JSON and a newline.
 ///
 /// # Errors
 /// Returns the writer's error.
-pub(crate) fn write(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
+pub fn write(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     write_with(value, JsonStyle::pretty(), out)
 }
 
 /// Like [`write`], but hides the logins in URLs.
-pub(crate) fn write_report(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
+pub fn write_report(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     write_with(value, JsonStyle { hides_logins: true, ..JsonStyle::pretty() }, out)
 }
 
@@ -47,7 +46,7 @@ pub(crate) fn to_compact_report(value: &impl Serialize) -> io::Result<String> {
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub(crate) fn to_pretty_string(value: &impl Serialize) -> io::Result<String> {
+pub fn to_pretty_string(value: &impl Serialize) -> io::Result<String> {
     format_with(value, JsonStyle::pretty())
 }
 

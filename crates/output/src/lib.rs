@@ -4,35 +4,37 @@
 //! prints it. Text is sanitized when it enters a document, so manifests cannot inject terminal
 //! control sequences.
 
-pub(crate) mod csv;
-pub(crate) mod excerpt;
-pub(crate) mod findings;
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
+mod csv;
+mod excerpt;
+pub mod findings;
 mod grid;
-pub(crate) mod html;
-pub(crate) mod json;
-pub(crate) mod markdown;
-pub(crate) mod pages;
-pub(crate) mod profile_order;
-pub(crate) mod runner_commands;
-pub(crate) mod schemas;
-pub(crate) mod secrets;
-pub(crate) mod shared_values;
+mod html;
+pub mod json;
+pub mod markdown;
+pub mod pages;
+pub mod profile_order;
+pub mod runner_commands;
+pub mod schemas;
+pub mod secrets;
+pub mod shared_values;
 mod terminal;
-pub(crate) mod views;
-pub(crate) mod wrap;
+pub mod views;
+pub mod wrap;
 
 use std::borrow::Cow;
 
-use crate::base::finding::Severity;
-use crate::base::sanitize;
-use crate::base::source::Sources;
+use cpcap_base::finding::Severity;
+use cpcap_base::sanitize;
+use cpcap_base::source::Sources;
 
 pub(crate) use grid::{Grid, GridRow};
 pub(crate) use terminal::share_layout;
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TerminalOptions {
+pub struct TerminalOptions {
     /// Width to wrap at, in columns.
     pub width: usize,
     pub color: bool,
@@ -40,7 +42,7 @@ pub(crate) struct TerminalOptions {
 
 /// A terminal colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Color {
+pub enum Color {
     Red,
     Green,
     Yellow,
@@ -50,7 +52,7 @@ pub(crate) enum Color {
 
 /// Text colour and emphasis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct TextStyle {
+pub struct TextStyle {
     color: Option<Color>,
     bold: bool,
     dimmed: bool,
@@ -58,13 +60,12 @@ pub(crate) struct TextStyle {
 }
 
 impl TextStyle {
-    pub(crate) const PLAIN: Self =
-        Self { color: None, bold: false, dimmed: false, underlined: false };
-    pub(crate) const BOLD: Self = Self { bold: true, ..Self::PLAIN };
+    pub const PLAIN: Self = Self { color: None, bold: false, dimmed: false, underlined: false };
+    pub const BOLD: Self = Self { bold: true, ..Self::PLAIN };
     pub(crate) const DIMMED: Self = Self { dimmed: true, ..Self::PLAIN };
     pub(crate) const UNDERLINED: Self = Self { underlined: true, ..Self::PLAIN };
 
-    pub(crate) const fn new(color: Color) -> Self {
+    pub const fn new(color: Color) -> Self {
         Self { color: Some(color), ..Self::PLAIN }
     }
 
@@ -84,13 +85,13 @@ impl TextStyle {
 
 /// Sanitized, styled text without line breaks.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct StyledText {
+pub struct StyledText {
     text: String,
     style: TextStyle,
 }
 
 impl StyledText {
-    pub(crate) fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
+    pub fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
         Self { text: sanitize::escape_line(text.as_ref()).into_owned(), style }
     }
 
@@ -123,7 +124,7 @@ impl From<String> for StyledText {
 
 /// Word-wrapped text.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Paragraph {
+pub struct Paragraph {
     /// A prefix for the first line, which is never wrapped.
     pub lead: Vec<StyledText>,
     pub text: StyledText,
@@ -145,7 +146,7 @@ impl Paragraph {
 
 /// A table that the writer lays out.
 #[derive(Clone, Debug)]
-pub(crate) struct DocumentTable {
+pub struct DocumentTable {
     pub header: Vec<TableCell>,
     pub rows: Vec<Vec<TableCell>>,
     pub widths: ColumnWidths,
@@ -160,7 +161,7 @@ pub(crate) struct DocumentTable {
 
 impl DocumentTable {
     /// Creates an empty table.
-    pub(crate) fn new<T: Into<TableCell>>(
+    pub fn new<T: Into<TableCell>>(
         header: impl IntoIterator<Item = T>,
         widths: ColumnWidths,
     ) -> Self {
@@ -175,14 +176,14 @@ impl DocumentTable {
         }
     }
 
-    pub(crate) fn row<T: Into<TableCell>>(&mut self, cells: impl IntoIterator<Item = T>) {
+    pub fn row<T: Into<TableCell>>(&mut self, cells: impl IntoIterator<Item = T>) {
         self.rows.push(cells.into_iter().map(Into::into).collect());
     }
 }
 
 /// The strategy for column widths.
 #[derive(Clone, Debug)]
-pub(crate) enum ColumnWidths {
+pub enum ColumnWidths {
     /// As wide as their cells.
     Natural,
     /// Wrap cells to fit the terminal.
@@ -195,7 +196,7 @@ pub(crate) enum ColumnWidths {
 
 /// A table cell with one or more sanitized lines.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct TableCell {
+pub struct TableCell {
     lines: String,
     style: TextStyle,
 }
@@ -226,7 +227,7 @@ impl<T: AsRef<str>> From<T> for TableCell {
 
 /// An entry of a definition list.
 #[derive(Clone, Debug)]
-pub(crate) struct DefinitionEntry {
+pub struct DefinitionEntry {
     term: String,
     text: String,
     /// Whether the term is a legend symbol rather than a name from a manifest.
@@ -234,7 +235,7 @@ pub(crate) struct DefinitionEntry {
 }
 
 impl DefinitionEntry {
-    pub(crate) fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
+    pub fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         let [term, text] =
             [term.as_ref(), text.as_ref()].map(|text| sanitize::escape_line(text).into_owned());
         Self { term, text, is_symbol: false }
@@ -247,7 +248,7 @@ impl DefinitionEntry {
 
 /// The marker of a list item.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum ListMarker {
+pub enum ListMarker {
     Bullet,
     /// A one-based number.
     Number(usize),
@@ -257,7 +258,7 @@ pub(crate) enum ListMarker {
 
 /// A part of a document.
 #[derive(Clone, Debug)]
-pub(crate) enum DocumentBlock {
+pub enum DocumentBlock {
     Heading(String),
     /// A line that wraps with a hanging indent.
     Line(Vec<StyledText>),
@@ -304,33 +305,33 @@ pub(crate) fn add_landscape_to_title(title: &str, sources: &Sources) -> String {
 
 /// Human-readable output, independent of its format.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Document {
+pub struct Document {
     blocks: Vec<DocumentBlock>,
 }
 
 impl Document {
     /// Creates a single-line document.
-    pub(crate) fn from_line(spans: impl IntoIterator<Item = impl Into<StyledText>>) -> Self {
+    pub fn from_line(spans: impl IntoIterator<Item = impl Into<StyledText>>) -> Self {
         let mut document = Self::default();
         document.line(spans);
         document
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.blocks.is_empty()
     }
 
-    pub(crate) fn push(&mut self, block: DocumentBlock) {
+    pub fn push(&mut self, block: DocumentBlock) {
         self.blocks.push(block);
     }
 
     /// Appends the blocks of another document.
-    pub(crate) fn append(&mut self, other: Self) {
+    pub fn append(&mut self, other: Self) {
         self.blocks.extend(other.blocks);
     }
 
     /// Adds explanatory text that `--quiet` omits, such as a legend.
-    pub(crate) fn remark(&mut self, write: impl FnOnce(&mut Self)) {
+    pub fn remark(&mut self, write: impl FnOnce(&mut Self)) {
         let mut remark = Self::default();
         write(&mut remark);
         if !remark.blocks.is_empty() {
@@ -339,7 +340,7 @@ impl Document {
     }
 
     /// Removes all remarks if `quiet` is set.
-    pub(crate) fn quiet(mut self, quiet: bool) -> Self {
+    pub fn quiet(mut self, quiet: bool) -> Self {
         if quiet {
             self.blocks.retain_mut(DocumentBlock::retain_when_quiet);
         }
@@ -347,7 +348,7 @@ impl Document {
     }
 
     /// Starts a document that is read on its own with the name of its landscape, if it has one.
-    pub(crate) fn in_landscape(mut self, sources: &Sources) -> Self {
+    pub fn in_landscape(mut self, sources: &Sources) -> Self {
         for name in sources.deployment().landscapes.iter().rev() {
             let text = StyledText::new(format!("Landscape {name}"), TextStyle::BOLD);
             self.blocks.splice(0..0, [DocumentBlock::Flow(vec![text]), DocumentBlock::Blank]);
@@ -356,11 +357,11 @@ impl Document {
     }
 
     /// Returns a copy of the first block.
-    pub(crate) fn headline(&self) -> Self {
+    pub fn headline(&self) -> Self {
         Self { blocks: self.blocks.iter().take(1).cloned().collect() }
     }
 
-    pub(crate) fn blank(&mut self) {
+    pub fn blank(&mut self) {
         self.push(DocumentBlock::Blank);
     }
 
@@ -371,22 +372,22 @@ impl Document {
         }
     }
 
-    pub(crate) fn heading(&mut self, text: impl AsRef<str>) {
+    pub fn heading(&mut self, text: impl AsRef<str>) {
         self.push(DocumentBlock::Heading(sanitize::escape_line(text.as_ref()).into_owned()));
     }
 
     /// Adds a line that wraps with a hanging indent.
-    pub(crate) fn line(&mut self, spans: impl IntoIterator<Item = impl Into<StyledText>>) {
+    pub fn line(&mut self, spans: impl IntoIterator<Item = impl Into<StyledText>>) {
         self.push(DocumentBlock::Line(spans.into_iter().map(Into::into).collect()));
     }
 
     /// Adds wrapped text with mixed styles.
-    pub(crate) fn flow(&mut self, spans: Vec<StyledText>) {
+    pub fn flow(&mut self, spans: Vec<StyledText>) {
         self.push(DocumentBlock::Flow(spans));
     }
 
     /// Adds an indented paragraph. Long words overflow.
-    pub(crate) fn paragraph(&mut self, indent: usize, text: impl Into<StyledText>) {
+    pub fn paragraph(&mut self, indent: usize, text: impl Into<StyledText>) {
         self.push(DocumentBlock::Paragraph(Paragraph::new(indent, text)));
     }
 
@@ -406,7 +407,7 @@ impl Document {
     }
 
     /// Adds an indented paragraph. Long words are split.
-    pub(crate) fn wrapped(&mut self, indent: usize, text: impl Into<StyledText>) {
+    pub fn wrapped(&mut self, indent: usize, text: impl Into<StyledText>) {
         self.push(DocumentBlock::Paragraph(Paragraph {
             breaks: true,
             ..Paragraph::new(indent, text)
@@ -424,7 +425,7 @@ impl Document {
     }
 
     /// Adds a definition list, unless it is empty.
-    pub(crate) fn list(&mut self, entries: impl IntoIterator<Item = DefinitionEntry>) {
+    pub fn list(&mut self, entries: impl IntoIterator<Item = DefinitionEntry>) {
         let entries: Vec<DefinitionEntry> = entries.into_iter().collect();
         if !entries.is_empty() {
             self.push(DocumentBlock::List(entries));
@@ -432,11 +433,11 @@ impl Document {
     }
 
     /// Renders the document for a terminal.
-    pub(crate) fn text(&self, options: TerminalOptions) -> String {
+    pub fn text(&self, options: TerminalOptions) -> String {
         runner_commands::escape_runner_commands(terminal::render_blocks(&self.blocks, options))
     }
 
-    pub(crate) fn markdown(&self) -> String {
+    pub fn markdown(&self) -> String {
         markdown::render_blocks(&self.blocks)
     }
 }

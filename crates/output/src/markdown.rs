@@ -4,9 +4,9 @@ use std::ops::Range;
 
 use comfy_table::ContentArrangement;
 use comfy_table::presets::ASCII_MARKDOWN;
+use cpcap_base::sanitize;
 
 use super::{DocumentBlock, DocumentTable, ListMarker, TableCell};
-use crate::base::sanitize;
 
 /// The maximum size of a pull request comment in bytes, safely below GitHub's limit.
 pub(crate) const COMMENT_LIMIT: usize = 60_000;
@@ -84,7 +84,7 @@ fn write_table(source: &DocumentTable, out: &mut String) {
 }
 
 /// Escapes all markup except single-backtick code spans.
-pub(crate) fn escape_paragraph(text: &str) -> String {
+pub fn escape_paragraph(text: &str) -> String {
     let text = sanitize::escape_line(text);
     let text = text.trim();
     escape_markup(text, &find_code_spans(text), false)

@@ -2,13 +2,13 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::resolution::effective_profile::ProfileName;
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
+use cpcap_analysis::resolution::effective_profile::ProfileName;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
 
 /// The place of a profile in its family.
 #[derive(Clone, Copy)]
-pub(crate) struct Kinship<'t> {
+pub struct Kinship<'t> {
     /// The name of a CloudProfile, or of the parent of a NamespacedCloudProfile.
     pub family: Option<&'t str>,
     pub is_child: bool,
@@ -23,7 +23,7 @@ impl<'t> From<ProfileName<'t>> for Kinship<'t> {
 
 /// Lists each CloudProfile before its NamespacedCloudProfiles. A family takes the place of its
 /// first member, and the order is otherwise kept.
-pub(crate) fn order_parents_first<'t, T>(
+pub fn order_parents_first<'t, T>(
     profiles: impl IntoIterator<Item = T>,
     kinship: impl Fn(&T) -> Kinship<'t>,
 ) -> Vec<T> {

@@ -5,7 +5,7 @@
 //! runner and adds no lines to redirected output.
 
 /// Inserts a backslash into each runner command. Call this after wrapping the text.
-pub(crate) fn escape_runner_commands(text: String) -> String {
+pub fn escape_runner_commands(text: String) -> String {
     if !text.contains("##") && !text.contains("::") {
         return text;
     }

@@ -3,12 +3,11 @@
 
 use std::borrow::Cow;
 
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::text::KnownSecrets;
+use cpcap_linter::lint::LintOutcome;
 use serde::ser::{Error as _, Serialize, Serializer};
 use serde_json::Value;
-
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::text::KnownSecrets;
-use crate::linter::lint::LintOutcome;
 
 /// The fields of the JSON reports that never have a value from a manifest.
 const IDENTIFYING_FIELDS: [&str; 7] = ["base", "file", "kind", "path", "rendered", "risk", "rule"];
@@ -40,7 +39,7 @@ fn hide_in_path(path: &mut FieldPath, secrets: &KnownSecrets) {
 }
 
 /// Serializes a report without the `secrets`.
-pub(crate) struct MaskedJson<T> {
+pub struct MaskedJson<T> {
     pub report: T,
     pub secrets: KnownSecrets,
 }

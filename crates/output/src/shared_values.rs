@@ -8,13 +8,13 @@ use std::collections::HashMap;
 use std::hash::{BuildHasher as _, Hash, RandomState};
 use std::io;
 
+use cpcap_base::yaml;
 use serde_json::Value as Json;
 
-use crate::base::yaml;
-use crate::output::json;
+use crate::json;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DataFormat {
+pub enum DataFormat {
     Yaml,
     Json,
 }
@@ -28,7 +28,7 @@ impl DataFormat {
     }
 }
 
-pub(crate) struct SharedValues<K> {
+pub struct SharedValues<K> {
     format: DataFormat,
     /// Starts each reference. It is random, so that no input contains it.
     marker: String,
@@ -38,7 +38,7 @@ pub(crate) struct SharedValues<K> {
 }
 
 impl<K: Eq + Hash> SharedValues<K> {
-    pub(crate) fn new(format: DataFormat) -> Self {
+    pub fn new(format: DataFormat) -> Self {
         Self {
             format,
             marker: format!("shared{:016x}n", RandomState::new().hash_one(())),
@@ -48,7 +48,7 @@ impl<K: Eq + Hash> SharedValues<K> {
     }
 
     /// Returns a reference to the value with this key, or the value if it cannot be shared.
-    pub(crate) fn refer_to(&self, key: K, compute: &dyn Fn() -> Json) -> Json {
+    pub fn refer_to(&self, key: K, compute: &dyn Fn() -> Json) -> Json {
         let format_reference = |index: usize| Json::from(format!("{}{index}", self.marker));
         let mut indexes = self.indexes.borrow_mut();
         if let Some(index) = indexes.get(&key) {
@@ -66,7 +66,7 @@ impl<K: Eq + Hash> SharedValues<K> {
     }
 
     /// Serializes a document, with each shared value in place of its reference.
-    pub(crate) fn serialize(&self, document: &Json) -> io::Result<String> {
+    pub fn serialize(&self, document: &Json) -> io::Result<String> {
         let outline = self.format.serialize(document)?;
         let texts = self.texts.borrow();
         let mut parts = outline.split(&self.marker);

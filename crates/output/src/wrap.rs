@@ -3,7 +3,7 @@
 use unicode_width::UnicodeWidthStr;
 
 /// Returns the display width in columns.
-pub(crate) fn display_width(text: &str) -> usize {
+pub fn display_width(text: &str) -> usize {
     if text.is_ascii() { text.len() } else { text.width() }
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn min_wrap_width(text: &str, names: bool) -> usize {
 
 /// The treatment of a word that is longer than a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum LongWordPolicy {
+pub enum LongWordPolicy {
     /// Split it after slashes, then after other punctuation, then anywhere.
     Split,
     /// Put it on its own line and let it overflow.
@@ -46,12 +46,7 @@ pub(crate) enum LongWordPolicy {
 
 /// Wraps text to `first` columns on the first line and `rest` on the others. Only trailing spaces
 /// are dropped.
-pub(crate) fn wrap_text(
-    text: &str,
-    first: usize,
-    rest: usize,
-    long: LongWordPolicy,
-) -> Vec<String> {
+pub fn wrap_text(text: &str, first: usize, rest: usize, long: LongWordPolicy) -> Vec<String> {
     let mut lines = LineWrapper {
         done: Vec::new(),
         line: String::new(),

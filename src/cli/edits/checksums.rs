@@ -1,8 +1,8 @@
 //! Recognizes what a chart derives from a checksum of a manifest, which every edit changes.
 
-use crate::base::source::Sources;
-use crate::base::yaml;
-use crate::edit::FileTexts;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml;
+use cpcap_edit::FileTexts;
 
 /// Charts shorten a checksum to as few as five digits.
 const MIN_LENGTH: usize = 5;

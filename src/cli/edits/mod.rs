@@ -12,33 +12,33 @@ mod review;
 mod scope;
 pub(super) mod verifier;
 
+use crate::cli::terminal_guard::print_data;
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages;
-use crate::base::model::time::Time;
-use crate::base::progress::Step;
-use crate::base::source::{FileId, Source, Sources};
-use crate::compare::verdict::LandscapePolicy;
-use crate::edit::{FileTexts, KeptComments, Protection, TransferObstacle};
-use crate::host::disk::replace_input;
-use crate::host::lock::EditLock;
-use crate::host::signals::with_signals_deferred;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::flags::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages;
+use cpcap_base::model::time::Time;
+use cpcap_base::progress::Step;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_compare::verdict::LandscapePolicy;
+use cpcap_edit::{FileTexts, KeptComments, Protection, TransferObstacle};
+use cpcap_host::disk::replace_input;
+use cpcap_host::lock::EditLock;
+use cpcap_host::signals::with_signals_deferred;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::flags::{
     ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
 };
-use crate::input::runner::{self, InputRequest, LoadedInputs};
-use crate::input::settings::args::GateArgs;
-use crate::input::values::TimeArg;
-use crate::ops::editing::EditTarget;
-use crate::ops::retire::next_midnight;
-use crate::output::views::edit_review::{EditReview, WriteObstacle};
-use crate::output::views::migrate::MigrationReport;
+use cpcap_input::runner::{self, InputRequest, LoadedInputs};
+use cpcap_input::settings::args::GateArgs;
+use cpcap_input::values::TimeArg;
+use cpcap_ops::editing::EditTarget;
+use cpcap_ops::retire::next_midnight;
+use cpcap_output::views::edit_review::{EditReview, WriteObstacle};
+use cpcap_output::views::migrate::MigrationReport;
 
 pub(super) use outcome::{EditOutcome, NO_FILES_CHANGED};
 pub(super) use patch::{PatchedFile, print_patch};
@@ -582,7 +582,7 @@ fn write_files(
     })?;
     drop(lock);
     if let Some((file, text)) = stdin.and_then(|file| texts.get_key_value(&file)) {
-        io.print_data(&sources.get(*file).encoding().encode(text))?;
+        print_data(io, &sources.get(*file).encoding().encode(text))?;
     }
     Ok(())
 }

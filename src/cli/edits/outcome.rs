@@ -1,7 +1,8 @@
 //! The last line of a command that edits files.
 
+use cpcap_analysis::messages::join_with_and;
+
 use super::PendingEdits;
-use crate::analysis::messages::join_with_and;
 
 pub(in crate::cli) const NO_FILES_CHANGED: &str = "no files were changed";
 

@@ -3,12 +3,11 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use cpcap_base::sanitize::{escape_line, escape_text};
+use cpcap_base::source::Source;
+use cpcap_edit::unified_diff;
+use cpcap_host::Io;
 use owo_colors::{OwoColorize, Style};
-
-use crate::base::sanitize::{escape_line, escape_text};
-use crate::base::source::Source;
-use crate::edit::unified_diff;
-use crate::host::Io;
 
 /// A file with its new text.
 #[derive(Clone, Copy)]

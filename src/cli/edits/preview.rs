@@ -2,16 +2,18 @@
 
 use std::collections::VecDeque;
 
+use cpcap_base::progress::Step;
+use cpcap_host::{CliResult, Exit, Io};
+use cpcap_input::runner::{self, InputRequest, LoadedInputs};
+use cpcap_output::views::edit_review::WriteObstacle;
+
 use super::protection::list_protected_files;
 use super::resolution::LandscapeEdits;
 use super::{
     Cause, EditCommand, EditOutcome, FileEdits, PendingEdits, ReportFormat, SourceEditError,
     print_warnings,
 };
-use crate::base::progress::Step;
-use crate::host::{CliResult, Exit, Io};
-use crate::input::runner::{self, InputRequest, LoadedInputs};
-use crate::output::views::edit_review::WriteObstacle;
+use crate::cli::terminal_guard::print_data;
 
 impl EditCommand {
     pub(super) fn preview(
@@ -67,7 +69,7 @@ impl EditCommand {
     fn print_reports(&self, edits: &mut PendingEdits, io: &mut Io<'_>) -> CliResult<()> {
         let reports = std::mem::take(&mut edits.reports).join("\n");
         match self.format {
-            ReportFormat::Data => io.print_data(reports.as_bytes())?,
+            ReportFormat::Data => print_data(io, reports.as_bytes())?,
             _ => io.stdout.write_all(reports.as_bytes())?,
         }
         Ok(io.stdout.flush()?)

@@ -1,11 +1,12 @@
 //! Prints the edits that are not written, because their file is protected.
 
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::{Protection, unified_diff};
+use cpcap_host::Io;
+use cpcap_input::runner::LoadedInputs;
+
 use super::resolution::{Cause, FileEdits, SourceEditError};
-use crate::base::sanitize::escape_line;
-use crate::base::source::{FileId, Sources};
-use crate::edit::{Protection, unified_diff};
-use crate::host::Io;
-use crate::input::runner::LoadedInputs;
 
 /// Returns an error for each edited file that `--write` would refuse.
 pub(super) fn list_protected_files(

@@ -1,7 +1,8 @@
 //! Lets an edit of several profiles or landscapes report every one that it cannot edit.
 
+use cpcap_host::{CliError, CliResult, Io};
+
 use super::NO_FILES_CHANGED;
-use crate::host::{CliError, CliResult, Io};
 
 pub(in crate::cli) struct Refusals {
     /// What is edited, in the plural.

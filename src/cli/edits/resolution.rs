@@ -5,21 +5,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::messages;
+use cpcap_base::progress::Step;
+use cpcap_base::source::{Embedding, FileId, Source, Sources};
+use cpcap_base::yaml;
+use cpcap_edit::{
+    FileTexts, Transfer, TransferObstacle, UnresolvedChange, changed_paths, find_dropped_comments,
+    input_files, is_template,
+};
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::landscapes::LandscapePreview;
+use cpcap_input::runner::LoadedInputs;
 use serde_json::Value;
 
 use super::PendingEdits;
 use super::verifier::{EditVerifier, EditedLandscape, Expectation, ManifestDifference};
-use crate::analysis::messages;
-use crate::base::progress::Step;
-use crate::base::source::{Embedding, FileId, Source, Sources};
-use crate::base::yaml;
-use crate::edit::{
-    FileTexts, Transfer, TransferObstacle, UnresolvedChange, changed_paths, find_dropped_comments,
-    input_files, is_template,
-};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::landscapes::LandscapePreview;
-use crate::input::runner::LoadedInputs;
 
 const SEPARATE_SOURCES: &str = "the landscapes do not share the edited source; select one:";
 
@@ -69,10 +69,9 @@ fn refuse(cause: Cause, message: impl Into<String>) -> Refusal {
     vec![SourceEditError { message: message.into(), cause }]
 }
 
-impl From<CliError> for Refusal {
-    fn from(error: CliError) -> Self {
-        refuse(Cause::Render, format!("cannot verify the edit: {error}"))
-    }
+#[expect(clippy::needless_pass_by_value, reason = "for `map_err`")]
+fn refuse_unverified(error: CliError) -> Refusal {
+    refuse(Cause::Render, format!("cannot verify the edit: {error}"))
 }
 
 /// Where a field of `spec` goes that the manifest lacks.
@@ -107,7 +106,8 @@ impl FileEdits {
         if source.embedding.is_some() && !loaded.reader.renders() {
             return Err(refuse_embedded(source));
         }
-        let preview = LandscapePreview::new(&loaded.reader, source, io)?;
+        let preview =
+            LandscapePreview::new(&loaded.reader, source, io).map_err(refuse_unverified)?;
         let renderer = EditVerifier { preview: &preview, sources: &loaded.sources };
         plain.add_source_edits(&renderer, plans, &leaders)
     }
@@ -139,7 +139,7 @@ impl FileEdits {
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
     ) -> Result<Self, Refusal> {
-        let names = renderer.preview.names()?;
+        let names = renderer.preview.names().map_err(refuse_unverified)?;
         match self.transfer_and_verify(renderer, plans, leaders, &names, NewSections::Anywhere) {
             // A new section that does not suit all landscapes may fit into their own files.
             Err(error)
@@ -261,7 +261,7 @@ impl FileEdits {
             CliResult::Ok(renderer.normalize(name, texts, rendered, transfer.intended))
         };
         let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
-        let mut current = render(&self.texts)?;
+        let mut current = render(&self.texts).map_err(refuse_unverified)?;
         if sections == NewSections::InOwnFiles
             && let unshared = renderer.list_unshared_inputs(name, transfer.inputs)
             && unshared != transfer.inputs
@@ -270,7 +270,7 @@ impl FileEdits {
             let partial = Transfer { inputs: &unshared, intended: &extended, ..transfer };
             // What does not fit into the landscape's own files is left for the shared ones.
             drop(partial.run(&mut self.texts, current, &mut try_render));
-            current = render(&self.texts)?;
+            current = render(&self.texts).map_err(refuse_unverified)?;
         }
         let explain = |change| explain_obstacle(change, transfer);
         let result = transfer.run(&mut self.texts, current, &mut try_render);
@@ -299,12 +299,12 @@ impl FileEdits {
         let sources = renderer.sources;
         let plan = plans.iter().find(|(loaded, _)| loaded.landscape() == name);
         let intended = list_intended_texts(plan, plain, sources);
-        let before = renderer.render(name, &FileTexts::new())?;
+        let before = renderer.render(name, &FileTexts::new()).map_err(refuse_unverified)?;
         let is_input = |file: &FileId| renderer.preview.is_input(&before, sources.get(*file));
         if intended.len() == plain.len() && !self.texts.keys().any(is_input) {
             return Ok(());
         }
-        let mut after = renderer.render(name, &self.texts)?;
+        let mut after = renderer.render(name, &self.texts).map_err(refuse_unverified)?;
         after.restore_keys(&before);
         let expect = |key: &str| {
             let [old, new] = [&before, &after].map(|landscape| landscape.text(key));

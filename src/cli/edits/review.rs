@@ -1,19 +1,20 @@
 //! Runs `check` on the pending edits of a landscape, and prints its result.
 
+use cpcap_base::config::Settings;
+use cpcap_base::source::Sources;
+use cpcap_compare::impact::ImpactKind;
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+use cpcap_host::{Exit, Io};
+use cpcap_input::runner::LoadedInputs;
+use cpcap_input::settings;
+use cpcap_input::settings::args::SettingsArgs;
+use cpcap_ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
+use cpcap_output::runner_commands::escape_runner_commands;
+use cpcap_output::views::diff::ChangeReport;
+use cpcap_output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail, WriteObstacle};
+use cpcap_output::{Document, TerminalOptions};
+
 use super::{EditCommand, PendingEdits, ReportFormat, WarningLine, landscape_policy};
-use crate::base::config::Settings;
-use crate::base::source::Sources;
-use crate::compare::impact::ImpactKind;
-use crate::gardener::flavor_map::comparison::EditTrust;
-use crate::host::{Exit, Io};
-use crate::input::runner::LoadedInputs;
-use crate::input::settings;
-use crate::input::settings::args::SettingsArgs;
-use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
-use crate::output::runner_commands::escape_runner_commands;
-use crate::output::views::diff::ChangeReport;
-use crate::output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail, WriteObstacle};
-use crate::output::{Document, TerminalOptions};
 
 /// The indentation of the lines below a message on stderr.
 const DETAIL_INDENT: usize = 2;

@@ -1,10 +1,11 @@
 //! Keeps an edit from reaching further than the command has looked, and says how far it reaches.
 
+use cpcap_analysis::messages;
+use cpcap_host::Exit;
+use cpcap_input::runner::LoadedInputs;
+
 use super::resolution::LandscapeEdits;
 use super::{EditCommand, PendingEdits};
-use crate::analysis::messages;
-use crate::host::Exit;
-use crate::input::runner::LoadedInputs;
 
 impl EditCommand {
     /// Blocks an edit if a path could not be read, or if a landscape that is not selected has the file.

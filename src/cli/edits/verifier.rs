@@ -4,13 +4,14 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::embedded::wrappers::list_wrappers;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::source::Sources;
+use cpcap_edit::{FileTexts, changed_paths, first_difference, renamed_paths};
+use cpcap_host::CliResult;
+use cpcap_input::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
+
 use super::checksums::Checksums;
-use crate::analysis::embedded::wrappers::list_wrappers;
-use crate::base::model::object::GROUP;
-use crate::base::source::Sources;
-use crate::edit::{FileTexts, changed_paths, first_difference, renamed_paths};
-use crate::host::CliResult;
-use crate::input::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
 
 /// What an edit may do to a manifest.
 #[derive(Clone, Copy)]

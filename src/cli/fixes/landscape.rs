@@ -2,19 +2,20 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_analysis::source_map::{SourceFix, SourceMap};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::FileId;
+use cpcap_edit::{FileTexts, find_dropped_comments, first_difference, input_files};
+use cpcap_host::{CliError, Io};
+use cpcap_input::landscapes::LandscapePreview;
+use cpcap_input::runner::LoadedInputs;
+use cpcap_linter::lint::{LintOutcome, SearchBudget};
+use cpcap_ops::lint::fix::{FixJob, FixResult, is_drift, list_aliased_drifts, try_fixes};
+
 use super::plain;
 use super::rendered::{FixTarget, TransferredFixes, transfer_fixes};
 use super::unfixed::{SideEffect, UnfixedField, print_unfixed};
 use super::users::{FixUsers, Intentions};
-use crate::analysis::source_map::{SourceFix, SourceMap};
-use crate::base::finding::Finding;
-use crate::base::source::FileId;
-use crate::edit::{FileTexts, find_dropped_comments, first_difference, input_files};
-use crate::host::{CliError, Io};
-use crate::input::landscapes::LandscapePreview;
-use crate::input::runner::LoadedInputs;
-use crate::linter::lint::{LintOutcome, SearchBudget};
-use crate::ops::lint::fix::{FixJob, FixResult, is_drift, list_aliased_drifts, try_fixes};
 
 pub(in crate::cli) struct LandscapeFixes<'a> {
     pub(super) loaded: &'a LoadedInputs<'a>,

@@ -9,16 +9,18 @@ mod users;
 use std::collections::{BTreeSet, HashSet};
 use std::io;
 
-use crate::analysis::probes::probe_inputs;
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Sources};
+use cpcap_analysis::probes::probe_inputs;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::{FileTexts, input_files};
+use cpcap_host::disk::describe_io_error;
+use cpcap_host::{CliResult, Io};
+use cpcap_input::landscapes::LandscapePreview;
+use cpcap_linter::lint::{FixCounts, LintOutcome, SearchBudget};
+use cpcap_ops::lint::fix::FixResult;
+
 use crate::cli::edits::{PatchedFile, print_patch, print_refused_edit, write_source};
-use crate::edit::{FileTexts, input_files};
-use crate::host::disk::describe_io_error;
-use crate::host::{CliResult, Io};
-use crate::input::landscapes::LandscapePreview;
-use crate::linter::lint::{FixCounts, LintOutcome, SearchBudget};
-use crate::ops::lint::fix::FixResult;
+use crate::cli::terminal_guard::print_data;
 pub(super) use landscape::LandscapeFixes;
 use users::{Intentions, open_preview};
 
@@ -97,7 +99,8 @@ impl<'a> VerifiedFixes<'a> {
             }
         }
         if let Some(file) = loaded.stdin {
-            io.print_data(
+            print_data(
+                io,
                 &loaded.sources.get(file).encoding().encode(result.sources.get(file).text()),
             )?;
         }

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::first_difference;
+use cpcap_host::{CliResult, Io};
+use cpcap_input::runner::LoadedInputs;
+
 use super::unfixed::SideEffect;
 use super::users::{FixUsers, Intentions, open_preview};
-use crate::base::source::{FileId, Sources};
-use crate::edit::first_difference;
-use crate::host::{CliResult, Io};
-use crate::input::runner::LoadedInputs;
 
 /// Returns those `files` whose contents in `fixed` would, or might, change another object.
 pub(super) fn find_side_effects(

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use crate::host::Io;
-use crate::input::landscapes::UnrenderedUser;
-use crate::input::runner::LoadedInputs;
+use cpcap_host::Io;
+use cpcap_input::landscapes::UnrenderedUser;
+use cpcap_input::runner::LoadedInputs;
 
 /// A field that no edit of the source files changes as intended.
 pub(super) struct UnfixedField {

@@ -5,13 +5,14 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::FileTexts;
+use cpcap_host::{CliResult, Io};
+use cpcap_input::landscapes::{FileUsers, LandscapePreview, UnrenderedUser};
+use cpcap_input::runner::LoadedInputs;
+
 use super::unfixed::SideEffect;
-use crate::base::source::{FileId, Sources};
 use crate::cli::edits::verifier::{EditVerifier, EditedLandscape, Expectation, ManifestDifference};
-use crate::edit::FileTexts;
-use crate::host::{CliResult, Io};
-use crate::input::landscapes::{FileUsers, LandscapePreview, UnrenderedUser};
-use crate::input::runner::LoadedInputs;
 
 /// What may change in the landscape that is being fixed, by the keys of its manifests.
 #[derive(Default)]

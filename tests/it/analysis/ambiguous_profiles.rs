@@ -1,6 +1,6 @@
 //! No command picks the first of two different, equally near profiles with the same name.
 
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 
 use crate::analysis::duplicate_objects::{CHILD, PROFILE, SHOOT, shoot_on_child, shorter};
 use crate::common::{Dir, Ran};

@@ -1,6 +1,6 @@
 //! When a file defines an object several times, the last definition wins.
 
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 use serde_json::Value;
 
 use crate::common::Dir;

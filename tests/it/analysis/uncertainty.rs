@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::fs;
 
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 
 use crate::common::{Dir, golden, root};
 

@@ -8,9 +8,9 @@ use std::sync::Mutex;
 
 use crate::common::sweep::Sample;
 use crate::common::{Dir, parse_args, recorded};
-use cpcap::internal::base::yaml;
-use cpcap::internal::base::yaml::{NodeId, NodeValue, Tree};
-use cpcap::internal::cli::Cli;
+use cpcap::cli::Cli;
+use cpcap_base::yaml;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
 
 /// Without `CPCAP_ALL_CASES`, one in this many replacements is made.
 const STEP: usize = 97;
@@ -37,7 +37,7 @@ impl Example {
 
 /// Adds the good example of each rule page: its YAML blocks and last command.
 fn add_rule_examples(all: &mut Vec<Example>) {
-    for rule in cpcap::internal::linter::rules::all() {
+    for rule in cpcap_linter::rules::all() {
         let mut files = BTreeMap::new();
         let mut args = None;
         let mut heading = "";
@@ -488,7 +488,7 @@ fn an_unquoted_number_is_read_as_the_intended_string() {
 
 #[test]
 fn updates_compare_values_and_ignore_positions() {
-    let page = cpcap::internal::linter::rules::find("provider/changed-setting").unwrap().docs;
+    let page = cpcap_linter::rules::find("provider/changed-setting").unwrap().docs;
     let good = page
         .split("## Good")
         .nth(1)

@@ -284,7 +284,7 @@ fn json_keeps_its_layout() {
     let tree: Value =
         serde_json::from_str(&dir.run(&["render", "profile.yaml", "-f", "json"]).stdout)
             .unwrap_or_else(|_| {
-                let yaml = cpcap::internal::base::yaml::read(&text);
+                let yaml = cpcap_base::yaml::read(&text);
                 let tree = &yaml[0].tree;
                 tree.to_json(tree.root().unwrap())
             });

@@ -1,7 +1,7 @@
 //! End-to-end tests of `cpcap match --bastion` and the bastion lint rules.
 
 use crate::common::{Dir, Ran, golden};
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
 /// The base profile. The smaller machine type is arm64, and the image is amd64.

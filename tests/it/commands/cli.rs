@@ -214,7 +214,7 @@ fn a_closed_pipe_changes_no_exit_code() {
         formats.iter().map(|format| ["table", "valid.yaml", "--format", format]).collect();
     let others = [&["lint", "wrong.yaml"][..], &["rules"], &["--help"]];
     for args in others.into_iter().chain(tables.iter().map(|args| &args[..])) {
-        let now = cpcap::internal::base::model::time::Time::from_unix(0);
+        let now = cpcap_base::model::time::Time::from_unix(0);
         let (exit, _) = run_to(dir.path(), args, &mut Closed, now);
         assert_eq!(exit.code(), u8::from(args[0] == "lint"), "{args:?}");
     }
@@ -559,7 +559,7 @@ fn help_fits_narrow_terminals() {
     use clap::CommandFactory;
     let dir = Dir::new();
     for width in [60, 80] {
-        for command in cpcap::internal::cli::Cli::command().get_subcommands() {
+        for command in cpcap::cli::Cli::command().get_subcommands() {
             let ran = crate::common::run_at(
                 dir.path(),
                 &[command.get_name(), "-h"],
@@ -607,8 +607,7 @@ fn now_accepts_dates_timestamps_and_durations() {
         json["now"].as_str().unwrap().to_owned()
     };
     assert_eq!(at("2027-01-31"), "2027-01-31T00:00:00Z");
-    let days =
-        |text: &str| cpcap::internal::base::model::time::Time::parse(text).unwrap().unix() / 3600;
+    let days = |text: &str| cpcap_base::model::time::Time::parse(text).unwrap().unix() / 3600;
     let now = days(&at("0h"));
     for (span, hours) in [("36h", 36), ("90d", 90 * 24), ("2w", 14 * 24)] {
         assert_eq!(days(&at(span)) - now, hours, "{span}");

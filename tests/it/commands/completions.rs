@@ -30,7 +30,7 @@ fn scripts() {
 #[test]
 fn manual_pages() {
     let dir = Dir::new();
-    let commands: Vec<String> = cpcap::internal::cli::Cli::command()
+    let commands: Vec<String> = cpcap::cli::Cli::command()
         .get_subcommands()
         .map(|command| command.get_name().to_owned())
         .collect();
@@ -213,7 +213,7 @@ fn completes_files_after_a_format() {
 
 /// Every flag of every command, from the definition of the arguments.
 fn flags() -> Vec<(String, Vec<String>)> {
-    let mut cli = cpcap::internal::cli::Cli::command();
+    let mut cli = cpcap::cli::Cli::command();
     cli.build();
     let long = |command: &clap::Command| {
         let visible = command.get_arguments().filter(|arg| !arg.is_hide_set());
@@ -266,7 +266,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
 #[test]
 fn completes_every_schema_name() {
     let available = complete(&Dir::new(), &["schema", ""], &[]);
-    let known = cpcap::internal::output::schemas::names()
+    let known = cpcap_output::schemas::names()
         .into_iter()
         .map(|(name, _)| name)
         .chain(["lint".to_owned(), "config".to_owned()]);

@@ -283,7 +283,7 @@ fn settings_are_shown_as_json() {
         assert!(errors.is_empty(), "{errors:?}");
         // JSON has the settings of the YAML, and those that YAML lists as assumptions.
         let text = dir.run(&[&["config"], flags].concat()).stdout;
-        let documents = cpcap::internal::base::yaml::read(&text);
+        let documents = cpcap_base::yaml::read(&text);
         let tree = &documents[0].tree;
         let mut settings = printed["settings"].clone();
         for origin in printed["origins"].as_array().unwrap() {
@@ -420,7 +420,7 @@ fn the_schema_describes_the_file() {
 fn assert_schema(text: &str, valid: bool) {
     let schema = json(&Dir::new().run(&["schema", "config"]).stdout);
     let validator = jsonschema::validator_for(&schema).unwrap();
-    let documents = cpcap::internal::base::yaml::read(text);
+    let documents = cpcap_base::yaml::read(text);
     let tree = &documents[0].tree;
     let value = tree.to_json(tree.root().unwrap());
     let errors: Vec<String> = validator

@@ -16,7 +16,7 @@ fn printed(args: &[&str], width: usize) -> String {
 fn rule_pages_fit_the_terminal() {
     let mut wrong = String::new();
     let mut names = Vec::new();
-    for rule in cpcap::internal::linter::rules::all() {
+    for rule in cpcap_linter::rules::all() {
         names.extend([rule.name, rule.group()]);
     }
     names.sort_unstable();
@@ -52,7 +52,7 @@ fn examples(help: &str) -> Vec<String> {
 
 #[test]
 fn narrow_examples_are_the_same_commands() {
-    let all = cpcap::internal::cli::Cli::command();
+    let all = cpcap::cli::Cli::command();
     for command in all.get_subcommands().map(clap::Command::get_name) {
         for flag in ["-h", "--help"] {
             let wide = examples(&printed(&[command, flag], 100));
@@ -68,7 +68,7 @@ fn narrow_examples_are_the_same_commands() {
 /// clap wraps paragraphs, so their source must not break lines within a sentence.
 #[test]
 fn paragraphs_have_no_hard_line_breaks() {
-    let all = cpcap::internal::cli::Cli::command();
+    let all = cpcap::cli::Cli::command();
     for command in all.get_subcommands() {
         let after = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in after.lines().filter(|line| !line.starts_with("  ")) {
@@ -80,7 +80,7 @@ fn paragraphs_have_no_hard_line_breaks() {
 
 #[test]
 fn short_help_has_one_line_per_option_and_at_most_60_lines() {
-    for command in cpcap::internal::cli::Cli::command().get_subcommands() {
+    for command in cpcap::cli::Cli::command().get_subcommands() {
         let help = printed(&[command.get_name(), "-h"], 100);
         assert!(help.lines().count() <= 60, "{help}");
         let wrapped = help.lines().filter(|line| line.starts_with(&" ".repeat(10)));
@@ -98,7 +98,7 @@ fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
     let mut listed: Vec<&str> =
         lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();
     assert_eq!(listed[..3], ["lint", "match", "table"]);
-    let cli = cpcap::internal::cli::Cli::command();
+    let cli = cpcap::cli::Cli::command();
     let mut defined: Vec<&str> = cli.get_subcommands().map(clap::Command::get_name).collect();
     listed.sort_unstable();
     defined.sort_unstable();
@@ -107,7 +107,7 @@ fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
 
 #[test]
 fn examples_come_before_the_options() {
-    let cli = cpcap::internal::cli::Cli::command();
+    let cli = cpcap::cli::Cli::command();
     let names = cli.get_subcommands().map(|command| vec![command.get_name()]);
     for command in names.chain([Vec::new()]) {
         for flag in ["-h", "--help"] {
@@ -121,7 +121,7 @@ fn examples_come_before_the_options() {
 #[test]
 fn a_piped_rule_page_has_no_relative_link_and_one_whole_example() {
     let link = Regex::new(r"\]\([^)]*(\.md|#)").unwrap();
-    for rule in cpcap::internal::linter::rules::all() {
+    for rule in cpcap_linter::rules::all() {
         let page = run_at(&root(), &["explain", rule.name], "", &[], None).stdout;
         assert!(!link.is_match(&page), "{page}");
     }

@@ -60,14 +60,14 @@ fn sarif_is_valid_and_complete() {
         "the log must not contain local paths"
     );
     let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
-    assert_eq!(rules.len(), cpcap::internal::linter::rules::all().count());
+    assert_eq!(rules.len(), cpcap_linter::rules::all().count());
     let found: BTreeSet<&str> = run["results"]
         .as_array()
         .unwrap()
         .iter()
         .map(|result| result["ruleId"].as_str().unwrap())
         .collect();
-    for (rule, listed) in cpcap::internal::linter::rules::all().zip(rules) {
+    for (rule, listed) in cpcap_linter::rules::all().zip(rules) {
         assert_eq!(listed["id"], rule.name);
         // Only rules with findings include their documentation.
         assert_eq!(
@@ -82,7 +82,7 @@ fn sarif_is_valid_and_complete() {
         );
         assert_eq!(
             listed.get("helpUri").and_then(Value::as_str),
-            cpcap::internal::base::manual::rule_url(rule.name).as_deref()
+            cpcap_base::manual::rule_url(rule.name).as_deref()
         );
     }
     let results = run["results"].as_array().unwrap();

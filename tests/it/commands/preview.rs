@@ -2,10 +2,10 @@
 //! preview disabled.
 
 use crate::common::{Dir, Ran};
-use cpcap::internal::base::model::cloudprofile::{Capabilities, Capability, CapabilityDefinition};
-use cpcap::internal::base::model::cursor::Spanned;
-use cpcap::internal::base::source::Span;
-use cpcap::internal::gardener::capability::{BitLayout, Vocabulary, WorkerRequirements, worker};
+use cpcap_base::model::cloudprofile::{Capabilities, Capability, CapabilityDefinition};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::{BitLayout, Vocabulary, WorkerRequirements, worker};
 use serde_json::Value;
 
 const PROFILE: &str = "\

@@ -109,7 +109,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
     assert!(usual.stdout.contains(&quiet.stdout) && usual.stdout != quiet.stdout);
     shorter.insert("check");
     // Every command with explanatory output must omit some of it.
-    for command in cpcap::internal::cli::Cli::command().get_subcommands() {
+    for command in cpcap::cli::Cli::command().get_subcommands() {
         let name = command.get_name();
         let silent = ["schema", "completions", "man"].contains(&name);
         assert_eq!(shorter.contains(name), !silent, "{name}");

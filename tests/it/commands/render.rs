@@ -1,7 +1,7 @@
 //! `cpcap render` and `cpcap verbs`: golden files and invariants.
 
 use crate::common::{Dir, Ran, golden, run_in, samples};
-use cpcap::internal::base::yaml;
+use cpcap_base::yaml;
 use serde_json::{Value, json};
 
 const PARENT: &str = include_str!("../../../testdata/fixtures/render/parent.yaml");

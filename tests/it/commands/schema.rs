@@ -4,19 +4,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::internal::analysis::landscape::{
-    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
-};
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::base::model::quantity::Quantity;
-use cpcap::internal::base::model::schema::{Type, root};
-use cpcap::internal::base::model::shape;
-use cpcap::internal::base::model::shape::ShapeKind;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::provider;
-use cpcap::internal::gardener::provider::Provider;
-use cpcap::internal::gardener::provider::part::{ProviderConfigSection, Webhook};
-use cpcap::internal::output::schemas;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::schema::{Type, root};
+use cpcap_base::model::shape;
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::provider;
+use cpcap_gardener::provider::Provider;
+use cpcap_gardener::provider::part::{ProviderConfigSection, Webhook};
+use cpcap_output::schemas;
 use jsonschema::Validator;
 use regex::Regex;
 use serde_json::{Value, json};
@@ -101,7 +99,7 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
 
 fn find_config_type(api_version: &str, kind: &str) -> Option<&'static Type> {
     let header = json!({"apiVersion": api_version, "kind": kind}).to_string();
-    let documents = cpcap::internal::base::yaml::read(&header);
+    let documents = cpcap_base::yaml::read(&header);
     schemas::provider_config_type(&documents[0].tree, documents[0].tree.root()?)
 }
 

@@ -74,7 +74,7 @@ fn plain_result() -> String {
 #[ignore = "slow in a debug build"]
 fn rollout_with_plain_manifests() {
     let profile = plain_result();
-    let documents = cpcap::internal::base::yaml::read(&profile);
+    let documents = cpcap_base::yaml::read(&profile);
     let tree = &documents[0].tree;
     let spec = &tree.to_json(tree.root().unwrap())["spec"];
     let versions = |list: &Value| -> Vec<Value> {

@@ -118,7 +118,7 @@ fn annotations_suppress_findings_in_an_object() {
     let (findings, ignored) = lint_findings(&format!("{annotated}---\n{other}"), &[]);
     assert_eq!((findings.len(), ignored), (2, 2), "{findings:?}");
     // Annotations also work in JSON lists, where comments are not possible.
-    let documents = cpcap::internal::base::yaml::read(&annotated);
+    let documents = cpcap_base::yaml::read(&annotated);
     let item = documents[0].tree.to_json(documents[0].tree.root().unwrap());
     let list = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": [item]}).to_string();
     assert_eq!(lint_findings(&list, &[]), (vec![], 2));

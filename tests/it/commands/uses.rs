@@ -176,7 +176,7 @@ fn a_closed_pipe_is_success() {
     }
     for format in formats("uses") {
         let args = ["uses", "testdata/fixtures/uses", "--format", &format];
-        let now = cpcap::internal::base::model::time::Time::from_unix(0);
+        let now = cpcap_base::model::time::Time::from_unix(0);
         let (exit, stderr) = run_to(&samples(), &args, &mut Closed, now);
         let (_, usual_stderr) = run_to(&samples(), &args, &mut Vec::new(), now);
         assert_eq!((exit.code(), stderr), (0, usual_stderr), "{format}");

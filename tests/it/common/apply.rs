@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::internal::apply::{ApplyRequest, ApplyStatus, SimulatedObject, Store, is_rejection};
-use cpcap::internal::base::config::{ProviderRules, Settings};
-use cpcap::internal::base::deployment::ApplyMode;
-use cpcap::internal::base::finding::Finding;
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{Source, Sources};
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_apply::{ApplyRequest, ApplyStatus, SimulatedObject, Store, is_rejection};
+use cpcap_base::config::{ProviderRules, Settings};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::{Dir, recorded};

@@ -1,10 +1,10 @@
 //! Conformance area `bastion`: the machine type and image that an extension selects for a bastion.
 
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::internal::base::config::Operation;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::matching::{Matcher, NoBastion, select_bastion};
+use cpcap_analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_base::config::Operation;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::effective;
+use cpcap_gardener::matching::{Matcher, NoBastion, select_bastion};
 use serde_json::{Value, json};
 
 use super::errors::settings;

@@ -1,8 +1,8 @@
 //! Compares findings with recorded API server errors.
 
-use cpcap::internal::base::config::{Gates, Operation, ProviderRules, Settings};
-use cpcap::internal::base::finding::Finding;
-use cpcap::internal::base::model::time::Time;
+use cpcap_base::config::{Gates, Operation, ProviderRules, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
 use serde_json::Value;
 
 pub fn settings(case: &Value, operation: Operation) -> Settings {

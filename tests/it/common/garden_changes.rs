@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use cpcap::internal::base::yaml;
+use cpcap_base::yaml;
 use serde_json::Value;
 
 use super::{Dir, git, root};

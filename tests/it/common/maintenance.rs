@@ -1,14 +1,12 @@
 //! Conformance area `maintenance`: image and Kubernetes updates in a Shoot's next maintenance
 //! window.
 
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
-use cpcap::internal::base::config::Operation;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::maintenance::{
-    Cluster, Maintenance, MaintenancePlan, Outcome, UpdateCause,
-};
-use cpcap::internal::gardener::matching::Matcher;
+use cpcap_analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_base::config::Operation;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::effective;
+use cpcap_gardener::maintenance::{Cluster, Maintenance, MaintenancePlan, Outcome, UpdateCause};
+use cpcap_gardener::matching::Matcher;
 use serde_json::{Map, Value, json};
 
 use super::errors::settings;

@@ -27,7 +27,7 @@ pub use crate::support::*;
 
 /// The `--format` values of a command, read from its definition so that tests cover new formats.
 pub fn formats(command: &str) -> Vec<String> {
-    let cpcap = cpcap::internal::cli::Cli::command();
+    let cpcap = cpcap::cli::Cli::command();
     let found = cpcap
         .find_subcommand(command)
         .and_then(|command| command.get_arguments().find(|arg| *arg.get_id() == "format"));

@@ -3,24 +3,20 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::internal::analysis::landscape::{
-    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
-};
-use cpcap::internal::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
-use cpcap::internal::base::config::Operation;
-use cpcap::internal::base::finding::Finding;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::capability::Vocabulary;
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::merge;
-use cpcap::internal::gardener::merge::RawObject;
-use cpcap::internal::linter::lint::lint;
-use cpcap::internal::linter::lint::namespaced::{
-    ChildAdmissionStep, ValidationMode, validate_in_stages,
-};
-use cpcap::internal::linter::rules;
-use cpcap::internal::linter::rules::namespaced::view::{NamespacedView, StoredNamespaced};
-use cpcap::internal::linter::rules::{ObjectView, ProfileView, RuleCheck, ValidatedPart};
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
+use cpcap_base::config::Operation;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::effective;
+use cpcap_gardener::merge;
+use cpcap_gardener::merge::RawObject;
+use cpcap_linter::lint::lint;
+use cpcap_linter::lint::namespaced::{ChildAdmissionStep, ValidationMode, validate_in_stages};
+use cpcap_linter::rules;
+use cpcap_linter::rules::namespaced::view::{NamespacedView, StoredNamespaced};
+use cpcap_linter::rules::{ObjectView, ProfileView, RuleCheck, ValidatedPart};
 use serde_json::Value;
 
 use super::errors::{compare, mask_architecture_index, server_errors, settings};
@@ -156,7 +152,7 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
 /// The validation errors of the stored parent.
 fn parent_errors(
     item: &DecodedObject<'_>,
-    settings: &cpcap::internal::base::config::Settings,
+    settings: &cpcap_base::config::Settings,
 ) -> Vec<Finding> {
     let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
     let profile = effective::stored(written);
@@ -183,7 +179,7 @@ fn parent_errors(
                     item,
                     old: None,
                     part: None,
-                    apply_mode: cpcap::internal::base::deployment::ApplyMode::default(),
+                    apply_mode: cpcap_base::deployment::ApplyMode::default(),
                     settings,
                 },
                 &mut reporter,
@@ -304,7 +300,7 @@ fn describe_difference(path: &str, wanted: &Value, got: &Value) -> String {
 /// A running API server looks up the parent first, and fails without a field error. The recordings
 /// skipped that step, so this converts findings to what validation alone reports.
 fn without_parent_lookup(mut findings: Vec<Finding>) -> Vec<Finding> {
-    use cpcap::internal::base::finding::{ErrorType, Stage};
+    use cpcap_base::finding::{ErrorType, Stage};
     let lookup_fails = findings.iter().any(|finding| finding.stage == Some(Stage::Mutation));
     for finding in findings.iter_mut().filter(|_| lookup_fails) {
         match finding.rule {

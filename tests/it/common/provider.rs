@@ -2,27 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::internal::analysis::landscape::{
-    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
-};
-use cpcap::internal::analysis::resolution::parents;
-use cpcap::internal::analysis::resolution::parents::ParentProfile;
-use cpcap::internal::base::config::{Operation, ProviderRules, Settings};
-use cpcap::internal::base::finding::{Finding, Origin, Severity};
-use cpcap::internal::base::model::cloudprofile::{
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_analysis::resolution::parents;
+use cpcap_analysis::resolution::parents::ParentProfile;
+use cpcap_base::config::{Operation, ProviderRules, Settings};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion,
 };
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::base::model::namespaced::NamespacedCloudProfile;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::capability::Vocabulary;
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::provider::Provider;
-use cpcap::internal::gardener::provider::config::ProviderImages;
-use cpcap::internal::gardener::provider::fault::WebhookError;
-use cpcap::internal::gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
-use cpcap::internal::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
-use cpcap::internal::linter::lint::{LintOutcome, lint_with_context};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::effective;
+use cpcap_gardener::provider::Provider;
+use cpcap_gardener::provider::config::ProviderImages;
+use cpcap_gardener::provider::fault::WebhookError;
+use cpcap_gardener::provider::lookup::{Artifact, Catalog, NoArtifact};
+use cpcap_gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
+use cpcap_linter::lint::{LintOutcome, lint_with_context};
 use serde_json::{Value, json};
 
 /// Whether an object in the case has a duplicate name outside `providerConfig`. The API server
@@ -133,8 +131,7 @@ fn compare_child(
     parent: &ParentProfile<'_>,
 ) -> Result<(), String> {
     let expect = &case["expect"];
-    let provider =
-        cpcap::internal::gardener::provider::find(*parent.profile.provider_type).unwrap();
+    let provider = cpcap_gardener::provider::find(*parent.profile.provider_type).unwrap();
     let part = part(item, provider);
     let mut profile = child.spec.clone();
     let refers_to_parent = *child.parent.kind == "CloudProfile"
@@ -146,8 +143,8 @@ fn compare_child(
     {
         compare_images(expect, &child.spec, &profile)?;
     }
-    cpcap::internal::gardener::merge::apply_defaults(&mut profile);
-    cpcap::internal::gardener::merge::convert_to_parent_format(&mut profile, &parent.vocabulary);
+    cpcap_gardener::merge::apply_defaults(&mut profile);
+    cpcap_gardener::merge::convert_to_parent_format(&mut profile, &parent.vocabulary);
     let validated =
         provider.validate_child(&profile, &parent.profile, &parent.vocabulary, part.as_ref());
     match validated {
@@ -174,8 +171,7 @@ fn compare_child(
     };
     let merged = provider.merged(&parent_part.config, &part.config, &parent.vocabulary);
     let got =
-        cpcap::internal::gardener::provider::merge::render(provider, &merged, &parent_part, &part)
-            .unwrap();
+        cpcap_gardener::provider::merge::render(provider, &merged, &parent_part, &part).unwrap();
     let wanted = sorted(wanted);
     let got = sorted(&got);
     if wanted == got { Ok(()) } else { Err(format!("merged: expected {wanted}, got {got}")) }
@@ -274,7 +270,7 @@ fn on_profile(
     compare: impl FnOnce(&'static Provider, &DecodedObject<'_>, &CloudProfile<'_>) -> Result<(), String>,
 ) -> Result<(), String> {
     with_profile(case, |item, written| {
-        let provider = cpcap::internal::gardener::provider::find(*written.provider_type).unwrap();
+        let provider = cpcap_gardener::provider::find(*written.provider_type).unwrap();
         compare(provider, item, written)
     })
 }
@@ -466,7 +462,7 @@ fn compare_deferred(
     {
         return None;
     }
-    let documents = cpcap::internal::base::yaml::read(case["input"]["object"].as_str()?);
+    let documents = cpcap_base::yaml::read(case["input"]["object"].as_str()?);
     let tree = &documents.first()?.tree;
     let whole = tree.to_json(tree.root()?);
     let (parent, key) = at.rsplit_once('/')?;

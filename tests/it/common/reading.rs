@@ -1,7 +1,7 @@
 //! Compares what cpcap reads with what kubectl sent: the conformance area `reading`.
 
-use cpcap::internal::base::yaml;
-use cpcap::internal::base::yaml::NodeValue;
+use cpcap_base::yaml;
+use cpcap_base::yaml::NodeValue;
 use serde_json::Value;
 
 /// Whether cpcap reads a case as kubectl did.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use cpcap::internal::base::config::release::GardenerRelease;
+use cpcap_base::config::release::GardenerRelease;
 use ruzstd::decoding::StreamingDecoder;
 use serde_json::Value;
 

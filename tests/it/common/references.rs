@@ -1,15 +1,13 @@
 //! Conformance area `references`: profile entries that cannot be removed while in use.
 
-use cpcap::internal::analysis::landscape::{
-    DecodedObject, InputFile, Landscape, ObjectSpec, parse_files,
-};
-use cpcap::internal::analysis::uses::collect;
-use cpcap::internal::analysis::uses::in_use;
-use cpcap::internal::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use cpcap::internal::analysis::uses::version_prefixes::ResolvedPrefixes;
-use cpcap::internal::base::config::Operation;
-use cpcap::internal::base::model::cloudprofile::CloudProfile;
-use cpcap::internal::base::source::{Source, Sources};
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_analysis::uses::collect;
+use cpcap_analysis::uses::in_use;
+use cpcap_analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use cpcap_analysis::uses::version_prefixes::ResolvedPrefixes;
+use cpcap_base::config::Operation;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::errors::settings;

@@ -1,9 +1,7 @@
 //! Conformance area `selection`: defaulting, compatibility and flavor selection.
 
-use cpcap::internal::base::model::cloudprofile::{Capabilities, CloudProfile};
-use cpcap::internal::gardener::capability::{
-    BitLayout, SelectionOutcome, Vocabulary, choose_flavor, select,
-};
+use cpcap_base::model::cloudprofile::{Capabilities, CloudProfile};
+use cpcap_gardener::capability::{BitLayout, SelectionOutcome, Vocabulary, choose_flavor, select};
 use serde_json::{Map, Value, json};
 
 use crate::properties::corpus::targets::selection::with_profile;

@@ -3,21 +3,21 @@
 
 use std::collections::BTreeSet;
 
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::internal::analysis::resolution::effective_profile::EffectiveProfile;
-use cpcap::internal::analysis::resolution::parents::ParentIndex;
-use cpcap::internal::base::config::Operation;
-use cpcap::internal::base::finding::{Finding, Severity, Stage};
-use cpcap::internal::base::model::object::ObjectKind;
-use cpcap::internal::base::model::path::FieldPath;
-use cpcap::internal::base::model::shoot::{ProfileReference, Shoot};
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::matching::Matcher;
-use cpcap::internal::gardener::shoot::{
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::config::Operation;
+use cpcap_base::finding::{Finding, Severity, Stage};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::{ProfileReference, Shoot};
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::shoot::{
     CatalogIdentity, ImageCause, MachineTypeCause, ProfileAvailability, ProfileCatalog, ShootError,
     ShootErrorReason, ShootRequest, admit_shoot,
 };
-use cpcap::internal::linter::lint::lint_with_context;
+use cpcap_linter::lint::lint_with_context;
 use serde_json::{Value, json};
 
 use super::errors::settings;
@@ -261,7 +261,7 @@ pub fn compare_deferred_on_machine_type(case: &Value) -> Option<Result<(), Strin
     }
     let filled = expect["workers"].as_array()?.first()?;
     let text = case["input"]["object"].as_str()?;
-    let documents = cpcap::internal::base::yaml::read(text);
+    let documents = cpcap_base::yaml::read(text);
     let tree = &documents.first()?.tree;
     let mut object = tree.to_json(tree.root()?);
     let machine = object.pointer_mut("/spec/provider/workers/0/machine")?.as_object_mut()?;
@@ -383,7 +383,7 @@ fn compare_value(label: &str, wanted: &Value, got: &Value) -> Result<(), String>
 }
 
 fn workers(shoot: &Shoot<'_>) -> Value {
-    let worker = |worker: &cpcap::internal::base::model::shoot::Worker<'_>| {
+    let worker = |worker: &cpcap_base::model::shoot::Worker<'_>| {
         let mut value = json!({"name": *worker.name, "type": *worker.machine_type});
         if let Some(architecture) = *worker.architecture {
             value["architecture"] = json!(architecture);

@@ -9,7 +9,7 @@ use super::Dir;
 
 thread_local! {
     /// Parsing a command line takes longer than linting a Shoot, and few of them differ.
-    static COMMANDS: RefCell<HashMap<String, cpcap::internal::cli::Cli>> = RefCell::default();
+    static COMMANDS: RefCell<HashMap<String, cpcap::cli::Cli>> = RefCell::default();
 }
 
 fn text<'a>(value: &'a Value, key: &str) -> &'a str {
@@ -81,7 +81,7 @@ fn is_about_defaulted_secret(case: &Value, warning: &str) -> bool {
         .strip_prefix("spec.dns.providers[")
         .and_then(|rest| rest.strip_suffix("].secretName"));
     index.is_some_and(|index| {
-        let documents = cpcap::internal::base::yaml::read(text(&case["input"], "object"));
+        let documents = cpcap_base::yaml::read(text(&case["input"], "object"));
         let tree = &documents[0].tree;
         tree.to_json(tree.root().unwrap())
             .pointer(&format!("/spec/dns/providers/{index}/secretName"))

@@ -1,10 +1,10 @@
 //! Compares parsed quantities, durations, times and names with the results recorded in
 //! `values.jsonl`.
 
-use cpcap::internal::base::model::duration::Duration;
-use cpcap::internal::base::model::name;
-use cpcap::internal::base::model::quantity::Quantity;
-use cpcap::internal::base::model::time::Time;
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::name;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::time::Time;
 use serde_json::{Value, json};
 
 /// Checks one case. The error shows the expected and actual results.

@@ -1,7 +1,7 @@
 //! Compares versions and constraints with the answers recorded in `versions.jsonl`.
 
-use cpcap::internal::base::model::constraint::Constraint;
-use cpcap::internal::base::model::version::Version;
+use cpcap_base::model::constraint::Constraint;
+use cpcap_base::model::version::Version;
 use serde_json::{Value, json};
 
 /// Checks one case. The error shows the expected and actual results.

@@ -3,7 +3,7 @@
 
 mod garden;
 
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 use serde_json::Value;
 
 use crate::common::garden_changes::{GardenChange, Manifests};

@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::fs;
 
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
 use super::live::{definition, install_kubectl, permissions};
@@ -77,7 +77,7 @@ fn branch(edits: &[(&str, Value)]) -> Dir {
     let dir = Dir::new();
     let write = |name: &str, object: &Value| match object {
         Value::Null => fs::remove_file(dir.path().join(name)).unwrap(),
-        _ => dir.write(name, cpcap::internal::base::yaml::write(object).unwrap()),
+        _ => dir.write(name, cpcap_base::yaml::write(object).unwrap()),
     };
     write("profile.yaml", &profile(&["small"]));
     write("web.yaml", &shoot("web"));
@@ -404,13 +404,10 @@ fn flux_waits_only_for_an_object_of_another_unit() {
 fn a_binding_is_unconfirmed_only_in_a_unit_that_no_shoot_depends_on() {
     for (unit, is_sent) in [("accounts", true), ("spare", false)] {
         let dir = flux_repository();
-        dir.write(
-            &format!("flux/{unit}.yaml"),
-            cpcap::internal::base::yaml::write(&flux_unit(unit)).unwrap(),
-        );
+        dir.write(&format!("flux/{unit}.yaml"), cpcap_base::yaml::write(&flux_unit(unit)).unwrap());
         dir.write(
             &format!("{unit}/other.yaml"),
-            cpcap::internal::base::yaml::write(&binding("other")).unwrap(),
+            cpcap_base::yaml::write(&binding("other")).unwrap(),
         );
         let (ran, _) = run_with_answer(&dir, "true", &[]);
         let expected = if is_sent {
@@ -546,7 +543,7 @@ fn asks_a_real_api_server_and_writes_nothing() {
         {
             let error = errors.iter().find(|error| error["file"] == *name).unwrap();
             assert!(error["message"].as_str().unwrap().ends_with(reason), "{error}");
-            let text = cpcap::internal::base::yaml::write(object).unwrap();
+            let text = cpcap_base::yaml::write(object).unwrap();
             let line = text.lines().position(|line| line.contains(field)).unwrap();
             assert_eq!(error["line"], line + 1, "{error}");
         }

@@ -91,7 +91,7 @@ fn fixing_stdin_keeps_the_encoding() {
 
 #[test]
 fn json_with_a_byte_order_mark_is_still_json_after_a_fix() {
-    let documents = cpcap::internal::base::yaml::read(PROFILE);
+    let documents = cpcap_base::yaml::read(PROFILE);
     let tree = &documents[0].tree;
     let json = format!("\u{feff}{:#}\n", tree.to_json(tree.root().unwrap()));
     let dir = Dir::with(&[("p.json", &json)]);

@@ -3,7 +3,7 @@
 use std::fs;
 use std::io::Write as _;
 
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 use flate2::{Compression, write::GzEncoder};
 use regex::Regex;
 use serde_json::{Value, json};
@@ -18,7 +18,7 @@ fn fixture(name: &str) -> String {
 /// A Shoot for the profile in `testdata/cases/rendered/check`, which blocks the upgrade to Kubernetes 1.34.
 pub(super) fn shoot(namespace: &str, name: &str, version: &str) -> Value {
     let text = fixture("shoot.yaml").replace("credentialsBindingName", "secretBindingName");
-    let tree = &cpcap::internal::base::yaml::read(&text)[0].tree;
+    let tree = &cpcap_base::yaml::read(&text)[0].tree;
     let mut shoot = tree.to_json(tree.root().unwrap());
     shoot["metadata"] = json!({"name": name, "namespace": namespace});
     shoot["spec"]["kubernetes"]["version"] = version.into();
@@ -62,7 +62,7 @@ fn export() -> Value {
 }
 
 fn to_yaml(value: &Value) -> String {
-    cpcap::internal::base::yaml::write(value).unwrap()
+    cpcap_base::yaml::write(value).unwrap()
 }
 
 /// A repository whose work tree lets Kubernetes 1.32.9 expire and removes 1.31.7.

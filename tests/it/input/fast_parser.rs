@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use cpcap::internal::base::yaml::read;
+use cpcap_base::yaml::read;
 use fastrand::Rng;
 use serde_json::Value;
 

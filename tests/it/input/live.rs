@@ -7,8 +7,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::process::Command;
 
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
+use cpcap_base::model::time::Time;
 use serde_json::{Value, json};
 
 use super::exports::shoot;
@@ -246,9 +246,9 @@ fn a_login_prompt_is_shown_while_kubectl_waits() {
     let dir = Dir::with(&[("profile.yaml", &profile())]);
     let mut user = User { screen: Vec::new(), token: tools.path().join("kubectl.token") };
     let args = ["cpcap", "table", "--live", "--live-timeout=60"];
-    let exit = cpcap::internal::cli::run(
+    let exit = cpcap::cli::run(
         args.map(Into::into),
-        &mut cpcap::internal::cli::Io {
+        &mut cpcap::cli::Io {
             stdin: &mut std::io::empty(),
             stdout: &mut std::io::sink(),
             stderr: &mut user,

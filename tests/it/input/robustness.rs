@@ -2,12 +2,12 @@
 //! the files in `testdata/fixtures/small`, and runs the other commands on a sample. Pathological inputs are
 //! in `tests/it/input/hostile.rs`, and `fuzz/main.rs` generates random ones.
 
-use cpcap::internal::analysis::landscape::InputFile;
-use cpcap::internal::base::config::{Gates, Settings};
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::base::yaml;
-use cpcap::internal::linter::lint::lint;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::{Gates, Settings};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml;
+use cpcap_linter::lint::lint;
 
 use crate::common::sweep::{Sample, check_in_parallel};
 use crate::common::{Dir, parse_args, recorded};

@@ -3,7 +3,7 @@
 use super::{PROFILE, SHOOT};
 use crate::common::{Dir, golden, root, run_at};
 use crate::output::widths::too_long;
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
 use std::fmt::Write as _;
 
 const CHILD: &str = "\

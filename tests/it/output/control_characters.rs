@@ -453,18 +453,18 @@ fn yaml_output_escapes_hidden_characters() {
             let value = serde_json::json!({
                 format!("{text}{unseen}"): [format!("{unseen}{text}"), {"x": format!("{text}{all}")}],
             });
-            let written = cpcap::internal::base::yaml::write(&value).unwrap();
+            let written = cpcap_base::yaml::write(&value).unwrap();
             let found: Vec<char> = written.chars().filter(|c| all.contains(*c)).collect();
             assert!(found.is_empty(), "{found:?} in {written}");
-            let documents = cpcap::internal::base::yaml::read(&written);
+            let documents = cpcap_base::yaml::read(&written);
             let tree = &documents[0].tree;
             assert_eq!(tree.to_json(tree.root().unwrap()), value, "{written}");
         }
     }
     // Literal text that resembles an escape sequence.
     let value = serde_json::json!(["\\uFFFE0000202E", "\u{fffe}0000202E", "\u{202e}"]);
-    let written = cpcap::internal::base::yaml::write(&value).unwrap();
-    let documents = cpcap::internal::base::yaml::read(&written);
+    let written = cpcap_base::yaml::write(&value).unwrap();
+    let documents = cpcap_base::yaml::read(&written);
     let tree = &documents[0].tree;
     assert_eq!(tree.to_json(tree.root().unwrap()), value, "{written}");
 }
@@ -473,18 +473,18 @@ fn yaml_output_escapes_hidden_characters() {
 fn print_to(dir: &Dir, args: &[&str], stdin: &str, is_terminal: bool) -> String {
     let mut stdout = Vec::new();
     let args = std::iter::once(&"cpcap").chain(args).map(Into::into);
-    let mut io = cpcap::internal::cli::Io {
+    let mut io = cpcap::cli::Io {
         stdin: &mut stdin.as_bytes(),
         stdout: &mut stdout,
         stderr: &mut std::io::sink(),
         env: &|_| None,
         cwd: dir.path().to_path_buf(),
-        now: cpcap::internal::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
+        now: cpcap_base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap(),
         stdout_terminal: is_terminal,
         stderr_terminal: false,
         width: None,
     };
-    let _exit = cpcap::internal::cli::run(args, &mut io);
+    let _exit = cpcap::cli::run(args, &mut io);
     String::from_utf8(stdout).unwrap()
 }
 

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::{Dir, files_below, git, root};
+use crate::common::{Dir, git, root};
 
 const HEADER: &str =
     "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: p}\nspec:\n";
@@ -73,8 +73,9 @@ fn check_declares_the_codes_that_it_reports() {
 /// A code without a description is still declared, but only with a general text.
 #[test]
 fn every_code_in_the_source_has_a_description() {
-    let table = std::fs::read_to_string(root().join("src/output/findings/codes.rs")).unwrap();
-    for file in files_below("src") {
+    let table =
+        std::fs::read_to_string(root().join("crates/output/src/findings/codes.rs")).unwrap();
+    for file in crate::common::source_files() {
         let text = std::fs::read_to_string(&file).unwrap();
         for literal in text.split('"') {
             let name = literal.strip_prefix("check/").or(literal.strip_prefix("input/"));

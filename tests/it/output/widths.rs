@@ -130,7 +130,7 @@ fn words_that_fit_are_never_broken() {
 #[test]
 fn help_fits() {
     let mut wrong = String::new();
-    let all = cpcap::internal::cli::Cli::command();
+    let all = cpcap::cli::Cli::command();
     let commands: Vec<&str> = all.get_subcommands().map(clap::Command::get_name).collect();
     for width in WIDTHS {
         for command in [&[""], &commands[..]].concat() {

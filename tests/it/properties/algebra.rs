@@ -1,12 +1,12 @@
 //! Compares the bitset implementation with a naive list-based one, and checks algebraic properties
 //! on random capability definitions.
 
-use cpcap::internal::base::model::cloudprofile::CloudProfile;
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::gardener::capability::{
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_gardener::capability::{
     BitLayout, CapabilityRow, SelectionOutcome, Vocabulary, choose_flavor,
 };
-use cpcap::internal::gardener::matching::Matcher;
+use cpcap_gardener::matching::Matcher;
 use fastrand::Rng;
 use serde_json::{Value, json};
 
@@ -203,7 +203,7 @@ fn a_flavor_with_more_values_wins_contrary_to_the_guide() {
         let (machine, rows) = rows(profile, &layout);
         assert_eq!(choose_flavor(&layout, &machine, &rows), SelectionOutcome::One(1));
         assert_eq!(
-            cpcap::internal::gardener::capability::select_as_documented(&layout, &machine, &rows),
+            cpcap_gardener::capability::select_as_documented(&layout, &machine, &rows),
             SelectionOutcome::One(0)
         );
     });
@@ -227,10 +227,10 @@ spec:
       - {disk: [fast]}
       - {disk: [slow]}
 ";
-    let documents = cpcap::internal::base::yaml::read(text);
+    let documents = cpcap_base::yaml::read(text);
     let tree = &documents[0].tree;
     let written = CloudProfile::read(Cursor::new(tree, text, tree.root().unwrap()));
-    let stored = cpcap::internal::gardener::effective::stored(&written);
+    let stored = cpcap_gardener::effective::stored(&written);
     let matcher = Matcher::new(&stored);
     let found = matcher.flavor_use(&matcher.versions()[0], 2);
     assert_eq!(found.ties, [(vec![0, 1], vec![0])]);

@@ -146,7 +146,7 @@ fn retiring_a_value_takes_no_image_away_and_claims_no_value() {
                     continue;
                 }
                 assert!(!edited.contains(value), "{name}={value}\n{edited}");
-                let documents = cpcap::internal::base::yaml::read(&edited);
+                let documents = cpcap_base::yaml::read(&edited);
                 let tree = &documents[0].tree;
                 let new = tree.to_json(tree.root().unwrap());
                 assert_nothing_is_lost_or_claimed(&old["spec"], &new["spec"]);

@@ -353,7 +353,7 @@ fn render_prints_equivalent_yaml_and_json() {
         if yaml.is_empty() {
             return;
         }
-        let read = cpcap::internal::base::yaml::read(&yaml);
+        let read = cpcap_base::yaml::read(&yaml);
         let values: Vec<Value> = read
             .iter()
             .map(|document| {

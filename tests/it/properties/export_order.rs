@@ -20,7 +20,7 @@ const COMMANDS: [&str; 5] = [
 
 fn read_fixture(name: &str) -> Value {
     let text = fs::read_to_string(root().join("testdata/cases/rendered/check").join(name)).unwrap();
-    let tree = &cpcap::internal::base::yaml::read(&text)[0].tree;
+    let tree = &cpcap_base::yaml::read(&text)[0].tree;
     tree.to_json(tree.root().unwrap())
 }
 
@@ -90,7 +90,7 @@ fn create_repository() -> Dir {
 
 fn write_file(rng: &mut Rng, objects: &[Value]) -> String {
     let list = json!({"apiVersion": "v1", "kind": "List", "items": objects});
-    let to_yaml = |value| cpcap::internal::base::yaml::write(value).unwrap();
+    let to_yaml = |value| cpcap_base::yaml::write(value).unwrap();
     match rng.u8(..4) {
         0 => to_yaml(&list),
         1 => format!("{list:#}\n"),

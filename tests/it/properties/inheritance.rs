@@ -125,7 +125,7 @@ impl Parent {
                 },
             },
         });
-        cpcap::internal::base::yaml::write(&profile).unwrap()
+        cpcap_base::yaml::write(&profile).unwrap()
     }
 }
 
@@ -135,7 +135,7 @@ fn write_child(machine_type: &Value, index: usize) -> String {
         "metadata": {"name": "team", "namespace": format!("garden-p{index}")},
         "spec": {"parent": {"kind": "CloudProfile", "name": "aws"}, "machineTypes": [machine_type]},
     });
-    format!("---\n{}", cpcap::internal::base::yaml::write(&child).unwrap())
+    format!("---\n{}", cpcap_base::yaml::write(&child).unwrap())
 }
 
 /// Returns the report on an edit, when all but the first `kept` machine types are in children.

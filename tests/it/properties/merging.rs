@@ -1,17 +1,13 @@
 //! Properties of merging a NamespacedCloudProfile into its parent, on the recorded inputs.
 
-use cpcap::internal::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
-use cpcap::internal::analysis::resolution::parents::{
-    MergedChild, ParentIndex, ParentProfile, as_namespaced,
-};
-use cpcap::internal::base::config::ProviderRules;
-use cpcap::internal::base::model::cloudprofile::CloudProfile;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::merge;
-use cpcap::internal::linter::lint::namespaced::{
-    ChildAdmissionStep, ValidationMode, validate_in_stages,
-};
-use cpcap::internal::linter::rules::namespaced::view::{NamespacedView, StoredNamespaced};
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use cpcap_analysis::resolution::parents::{MergedChild, ParentIndex, ParentProfile, as_namespaced};
+use cpcap_base::config::ProviderRules;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::merge;
+use cpcap_linter::lint::namespaced::{ChildAdmissionStep, ValidationMode, validate_in_stages};
+use cpcap_linter::rules::namespaced::view::{NamespacedView, StoredNamespaced};
 use serde_json::{Value, json};
 
 use crate::properties::corpus::targets::objects::{
@@ -162,10 +158,8 @@ fn an_update_that_changes_nothing_is_admitted() {
         if object.contains("[]") {
             continue;
         }
-        let settings = crate::common::errors::settings(
-            &case,
-            cpcap::internal::base::config::Operation::Update,
-        );
+        let settings =
+            crate::common::errors::settings(&case, cpcap_base::config::Operation::Update);
         let stage = with_both(parent, object, |_, item| {
             let child = as_namespaced(item).unwrap();
             let view = NamespacedView::new(
@@ -196,10 +190,8 @@ fn an_update_that_changes_nothing_is_admitted() {
     }
     assert!(count > 10);
     // Without a stored object, the missing parent is found.
-    let settings = crate::common::errors::settings(
-        &cases()[0],
-        cpcap::internal::base::config::Operation::Create,
-    );
+    let settings =
+        crate::common::errors::settings(&cases()[0], cpcap_base::config::Operation::Create);
     let mut sources = Sources::default();
     let input = InputFile { file: sources.add(Source::new("child.yaml", EMPTY)), fault: None };
     let files = parse_files(&sources, &[input]);

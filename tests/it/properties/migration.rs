@@ -186,7 +186,7 @@ fn write_profile(cloud: &Cloud, machines: &[Machine], images: &[Image]) -> Strin
             "providerConfig": config,
         },
     });
-    cpcap::internal::base::yaml::write(&profile).unwrap()
+    cpcap_base::yaml::write(&profile).unwrap()
 }
 
 fn write_catalog(cloud: &Cloud, machines: &[Machine]) -> String {

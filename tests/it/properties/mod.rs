@@ -12,7 +12,6 @@ mod flavor_names;
 pub(crate) mod flavors;
 mod forecasts;
 mod inheritance;
-pub(crate) mod legacy_equivalence;
 pub(crate) mod losses;
 mod maintenance;
 pub(crate) mod merging;

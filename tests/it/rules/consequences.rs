@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::internal::analysis::landscape::InputFile;
-use cpcap::internal::base::config::{Operation, ProviderRules, Settings};
-use cpcap::internal::base::finding::{Finding, Severity, Stage};
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{FileId, Source, Sources};
-use cpcap::internal::linter::lint::lint_with_context;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::{Operation, ProviderRules, Settings};
+use cpcap_base::finding::{Finding, Severity, Stage};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_linter::lint::lint_with_context;
 use serde_json::Value;
 
 use crate::common::sweep::Sample;
@@ -44,7 +44,7 @@ impl Example {
 /// The examples of the rule pages, the good or the bad ones.
 fn examples(good: bool) -> Vec<Example> {
     let mut all = Vec::new();
-    for rule in cpcap::internal::linter::rules::all() {
+    for rule in cpcap_linter::rules::all() {
         let mut files: BTreeMap<String, String> = BTreeMap::new();
         let mut is_good = false;
         let mut lines = rule.docs.lines();
@@ -379,7 +379,7 @@ fn one_mistake_is_one_error() {
         let before: BTreeSet<_> = example.lint(&example.sources).iter().map(key).collect();
         for file in &example.inputs {
             let text = example.sources.get(*file).text().to_owned();
-            let documents = cpcap::internal::base::yaml::read(&text);
+            let documents = cpcap_base::yaml::read(&text);
             let objects: Vec<Value> = documents
                 .iter()
                 .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)))
@@ -507,7 +507,7 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
         let mut sources = example.sources.clone();
         for file in &example.inputs {
             let text = example.sources.get(*file).text().to_owned();
-            let documents = cpcap::internal::base::yaml::read(&text);
+            let documents = cpcap_base::yaml::read(&text);
             let objects: Option<Vec<Value>> = documents
                 .iter()
                 .map(|document| {
@@ -607,7 +607,7 @@ fn two_mistakes_do_not_hide_each_other() {
             if !seen.insert(text.clone()) {
                 continue;
             }
-            let documents = cpcap::internal::base::yaml::read(&text);
+            let documents = cpcap_base::yaml::read(&text);
             let objects: Vec<Value> = documents
                 .iter()
                 .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)))
@@ -686,8 +686,7 @@ fn two_mistakes_do_not_hide_each_other() {
                             if before.contains(&(finding.subject.document, cause_key)) {
                                 continue;
                             }
-                            let severity =
-                                cpcap::internal::linter::rules::find(cause.rule).unwrap().severity;
+                            let severity = cpcap_linter::rules::find(cause.rule).unwrap().severity;
                             assert_ne!(severity, Severity::Error, "{} is not reported", cause.rule);
                             continue;
                         };

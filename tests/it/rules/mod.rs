@@ -6,6 +6,8 @@ mod deprecated_versions;
 pub(crate) mod grouped_findings;
 pub(crate) mod namespaced;
 pub(crate) mod pages;
+mod provider_settings;
+mod providers;
 mod releases;
 pub(crate) mod shoot_updates;
 pub(crate) mod shoots;

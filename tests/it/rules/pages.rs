@@ -7,7 +7,7 @@ fn every_page_belongs_to_a_rule() {
             path.strip_prefix(crate::common::root().join("docs/rules")).unwrap().with_extension("");
         let name = name.to_str().unwrap().replace('\\', "/");
         assert!(
-            cpcap::internal::linter::rules::find(&name).is_some(),
+            cpcap_linter::rules::find(&name).is_some(),
             "docs/rules/{name}.md belongs to no rule"
         );
     }
@@ -15,13 +15,12 @@ fn every_page_belongs_to_a_rule() {
 
 #[test]
 fn rule_names_are_valid_and_unique() {
-    let mut names: Vec<&str> =
-        cpcap::internal::linter::rules::all().map(|rule| rule.name).collect();
+    let mut names: Vec<&str> = cpcap_linter::rules::all().map(|rule| rule.name).collect();
     let count = names.len();
     names.sort_unstable();
     names.dedup();
     assert_eq!(names.len(), count, "two rules share a name");
-    for rule in cpcap::internal::linter::rules::all() {
+    for rule in cpcap_linter::rules::all() {
         assert!(
             rule.summary.ends_with('.') && !rule.summary.contains('\n'),
             "{}: the summary is one sentence",
@@ -39,7 +38,7 @@ fn rule_names_are_valid_and_unique() {
 
 #[test]
 fn pages_start_with_the_rule_name_and_summary() {
-    for rule in cpcap::internal::linter::rules::all() {
+    for rule in cpcap_linter::rules::all() {
         let path = crate::common::root().join(format!("docs/rules/{}.md", rule.name));
         let page = std::fs::read_to_string(path).unwrap();
         let title = format!("# {}\n", rule.name);
@@ -51,11 +50,11 @@ fn pages_start_with_the_rule_name_and_summary() {
 
 #[test]
 fn a_transcript_follows_the_advice_of_each_rule_and_risk() {
-    let rules = cpcap::internal::linter::rules::all().filter_map(|rule| {
+    let rules = cpcap_linter::rules::all().filter_map(|rule| {
         let (group, _) = rule.name.split_once('/')?;
         ["capability", "selection", "namespaced"].contains(&group).then_some((group, rule.name))
     });
-    let risks = cpcap::internal::base::config::risk::RISK_NAMES.iter().map(|name| ("risks", *name));
+    let risks = cpcap_base::config::risk::RISK_NAMES.iter().map(|name| ("risks", *name));
     for (case, name) in rules.chain(risks) {
         let path = format!("testdata/cases/advice/{case}/case.md");
         let transcript = std::fs::read_to_string(crate::common::root().join(&path)).unwrap();

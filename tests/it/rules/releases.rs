@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 use std::fs;
 
-use cpcap::internal::base::config::release::ReleaseEffect::{
+use cpcap_base::config::release::ReleaseEffect::{
     AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,
 };
-use cpcap::internal::base::config::release::{CHANGES, GardenerRelease};
+use cpcap_base::config::release::{CHANGES, GardenerRelease};
 use serde_json::{Value, json};
 
 use crate::common::{Dir, golden, root};
@@ -133,7 +133,6 @@ fn the_reference_shows_the_table() {
                 format!("Supports Kubernetes 1.{oldest} to 1.{newest}.")
             }
             NotSimulated(text) => format!("{text} *Not simulated.*"),
-            _ => panic!("no description for {change:?}"),
         };
         let releases: Vec<String> =
             [change.release].iter().chain(change.backports).map(ToString::to_string).collect();

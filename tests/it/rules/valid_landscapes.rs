@@ -198,7 +198,7 @@ fn shoots(provider: &str) -> String {
 
 #[test]
 fn a_clean_landscape_prints_one_line() {
-    let known = cpcap::internal::gardener::provider::ALL.len();
+    let known = cpcap_gardener::provider::ALL.len();
     assert_eq!(PROVIDERS.len(), known, "every provider is here");
     let dir = Dir::new();
     for (provider, settings, image) in PROVIDERS {

@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 
 use regex::Regex;
 
-use crate::common::{Dir, files_below, golden};
+use crate::common::{Dir, files_below, golden, source_files};
 
 #[test]
 fn every_printed_name_has_an_explanation() {
     let mut names = BTreeSet::new();
-    for (directory, pattern) in [
-        ("src", r#""((?:check|input)/[a-z-]+)""#),
-        ("testdata/cases", r"(?m)^ {6,}(?:rule|risk): ([a-zA-Z/-]+)$"),
+    for (files, pattern) in [
+        (source_files(), r#""((?:check|input)/[a-z-]+)""#),
+        (files_below("testdata/cases"), r"(?m)^ {6,}(?:rule|risk): ([a-zA-Z/-]+)$"),
     ] {
         let pattern = Regex::new(pattern).unwrap();
-        for file in files_below(directory) {
+        for file in files {
             let text = std::fs::read_to_string(file).unwrap_or_default();
             let markers = ["\"check/", "\"input/", " rule: ", " risk: "];
             for line in

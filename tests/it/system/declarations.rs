@@ -5,21 +5,17 @@ use std::fs;
 
 use regex::Regex;
 
-use crate::common::{files_below, root};
+use crate::common::{root, source_files};
 
 /// Returns the path and the code of each source file, without tests and comments.
 fn list_sources() -> Vec<(String, String)> {
-    let files = files_below("src").into_iter();
-    let files = files.filter(|path| path.extension().is_some_and(|extension| extension == "rs"));
-    let sources = files.map(|path| {
+    let sources = source_files().into_iter().map(|path| {
         let name = path.strip_prefix(root()).unwrap().to_string_lossy().replace('\\', "/");
         let text = fs::read_to_string(&path).unwrap();
         let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
         (name, Vec::from_iter(code.filter(|line| !line.trim().starts_with("//"))).join("\n"))
     });
-    let is_exempt = |name: &str| {
-        name.ends_with("tests.rs") || name.contains("/tests/") || name.starts_with("src/compat/")
-    };
+    let is_exempt = |name: &str| name.ends_with("tests.rs") || name.contains("/tests/");
     sources.filter(|(name, _)| !is_exempt(name)).collect()
 }
 
@@ -34,16 +30,16 @@ fn find_literals<'t>(code: &'t str, names: &HashSet<&str>) -> Vec<(&'t str, &'t 
 
 #[test]
 fn only_its_own_module_names_a_rule() {
-    let names = cpcap::internal::linter::rules::all().map(|rule| rule.name).collect();
+    let names = cpcap_linter::rules::all().map(|rule| rule.name).collect();
     let mut own = 0;
     let mut others = Vec::new();
     for (path, code) in list_sources() {
         for (name, line) in find_literals(&code, &names) {
-            let module = format!("src/linter/rules/{}", name.replace('-', "_"));
+            let module = format!("crates/linter/src/rules/{}", name.replace('-', "_"));
             if path.starts_with(&module) {
                 own += 1;
             // Stored baselines have these names, whatever the rules are called now.
-            } else if path != "src/base/config/baseline.rs" {
+            } else if path != "crates/base/src/config/baseline.rs" {
                 others.push(format!("{path}: {line}"));
             }
         }
@@ -55,7 +51,7 @@ fn only_its_own_module_names_a_rule() {
 #[test]
 fn only_its_own_modules_name_a_provider() {
     let names: HashSet<_> =
-        cpcap::internal::gardener::provider::ALL.iter().map(|provider| provider.name).collect();
+        cpcap_gardener::provider::ALL.iter().map(|provider| provider.name).collect();
     let modules: Vec<_> = names.iter().map(|name| name.replace('-', "_")).collect();
     let mut own = 0;
     let mut others = Vec::new();
@@ -73,5 +69,5 @@ fn only_its_own_modules_name_a_provider() {
         }
     }
     assert!(own >= names.len(), "{own}");
-    assert!(others.is_empty(), "declare a property in `ProviderSpec`: {others:#?}");
+    assert!(others.is_empty(), "declare a property in `Provider`: {others:#?}");
 }

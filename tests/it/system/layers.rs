@@ -1,38 +1,34 @@
-//! Enforces the order of the layers and forbids import cycles between sibling modules.
+//! Forbids unused exports, and import cycles between sibling modules. Cargo enforces the layers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
 use std::sync::LazyLock;
 
 use regex::Regex;
 
-/// The text of each module by its path: `rules::shoot::view`.
+use crate::common::{files_below, root, source_files};
+
+/// The text of each module by its path: `linter::rules::shoot::view`. The root package is `cpcap`.
 fn modules() -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
-    let mut dirs = vec![(Path::new("src").to_path_buf(), String::new())];
-    while let Some((dir, at)) = dirs.pop() {
-        for entry in fs::read_dir(&dir).unwrap().map(|entry| entry.unwrap().path()) {
-            let name = entry.file_stem().unwrap().to_str().unwrap();
-            let module = if at.is_empty() { name.to_owned() } else { format!("{at}::{name}") };
-            if entry.is_dir() {
-                dirs.push((entry, module));
-            } else if entry.extension().unwrap() == "rs"
-                && !["lib", "main", "tests"].contains(&name)
-            {
-                let module = if name == "mod" { at.clone() } else { module };
-                found.insert(module, production_code(&fs::read_to_string(&entry).unwrap()));
-            }
+    for file in source_files() {
+        let path = file.strip_prefix(root()).unwrap().with_extension("");
+        let mut parts: Vec<_> = path.iter().map(|part| part.to_str().unwrap()).collect();
+        if parts[0] == "crates" {
+            parts.remove(2);
+            parts.remove(0);
+        } else {
+            parts[0] = "cpcap";
+        }
+        parts.pop_if(|name| matches!(*name, "mod" | "lib"));
+        if !matches!(parts.last(), Some(&"main" | &"tests")) {
+            let code = production_code(&fs::read_to_string(&file).unwrap());
+            let code = code.replace("crate::", &format!("crate::{}::", parts[0]));
+            found.insert(parts.join("::"), code);
         }
     }
     found
 }
-
-/// Each layer may import only those before it.
-const LAYERS: &[&str] = &[
-    "base", "gardener", "analysis", "edit", "linter", "apply", "compare", "ops", "output",
-    "library", "host", "input", "lsp", "cli", "internal",
-];
 
 /// The source of a module without comments and unit tests.
 fn production_code(text: &str) -> String {
@@ -41,21 +37,52 @@ fn production_code(text: &str) -> String {
     lines.flat_map(|line| ["\n", line]).collect()
 }
 
+/// Lists the identifiers in code, without those in comments.
+fn list_words(text: &str) -> impl Iterator<Item = &str> {
+    let lines = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+    lines.flat_map(|line| line.split(|letter: char| !letter.is_alphanumeric() && letter != '_'))
+}
+
+/// The compiler finds dead code only among the items that a crate does not export. This goes by
+/// names, so it misses an item whose name is common.
 #[test]
-fn layers_import_only_earlier_layers() {
-    let position = |name: &str| LAYERS.iter().position(|layer| *layer == name);
-    let import = Regex::new(r"\bcrate::(\w+|\{)").unwrap();
-    let mut violations = Vec::new();
-    for (module, text) in &modules() {
-        let layer = module.split("::").next().unwrap();
-        let own = position(layer).unwrap_or_else(|| panic!("`{layer}` is not a layer"));
-        for found in import.captures_iter(text) {
-            if position(&found[1]).is_none_or(|used| used > own) {
-                violations.push(format!("{module} uses {}", &found[0]));
+#[ignore = "slow in a debug build"]
+fn every_exported_item_is_used() {
+    let mut files: Vec<_> =
+        ["benches", "crates", "examples", "fuzz", "src", "tests"].map(files_below).concat();
+    files.retain(|path| path.extension().is_some_and(|extension| extension == "rs"));
+    // The text of each layer, and under the empty name that of all other targets.
+    let mut texts: BTreeMap<String, String> = BTreeMap::new();
+    for file in files {
+        let name = file.strip_prefix(root()).unwrap().to_str().unwrap().replace('\\', "/");
+        let layer = match Vec::from_iter(name.split('/'))[..] {
+            ["crates", layer, "src", ..] => layer,
+            _ => "",
+        };
+        *texts.entry(layer.to_owned()).or_default() += &fs::read_to_string(&file).unwrap();
+    }
+    let mut users: BTreeMap<&str, BTreeMap<&str, usize>> = BTreeMap::new();
+    for (layer, text) in &texts {
+        for word in list_words(text) {
+            *users.entry(word).or_default().entry(layer).or_default() += 1;
+        }
+    }
+    let item = r"(?m)^ *pub (?:const )?(fn|const|static|struct|enum|trait|type) (\w+)";
+    let item = Regex::new(item).unwrap();
+    let mut count = 0;
+    let mut unused = Vec::new();
+    for (layer, text) in texts.iter().filter(|(layer, _)| !layer.is_empty()) {
+        for found in item.captures_iter(text) {
+            let users = &users[&found[2]];
+            // Another crate can get a value of a type without naming it.
+            let is_type = !matches!(&found[1], "fn" | "const" | "static");
+            count += 1;
+            if users.len() == 1 && (!is_type || users[layer.as_str()] == 1) {
+                unused.push(format!("{layer}: {}", &found[2]));
             }
         }
     }
-    assert!(violations.is_empty(), "{violations:#?}");
+    assert!(count > 1000 && unused.is_empty(), "delete, or make `pub(crate)`: {unused:#?}");
 }
 
 /// Paths that a module spells out in its code instead of importing them.

@@ -116,7 +116,8 @@ fn comments_refer_to_existing_pages() {
     let pages = pages();
     let mut count = 0;
     let mut dead = Vec::new();
-    for (file, text) in ["src", "tests", "benches", "fuzz"].iter().flat_map(|dir| texts(dir, ".rs"))
+    for (file, text) in
+        ["src", "crates", "tests", "benches", "fuzz"].iter().flat_map(|dir| texts(dir, ".rs"))
     {
         let comments = text.lines().filter(|line| line.trim_start().starts_with("//"));
         let words = comments.flat_map(|line| {
@@ -138,7 +139,9 @@ fn comments_refer_to_existing_pages() {
 /// The files, rules, conformance areas and tests that the Gardener reference cites must exist.
 #[test]
 fn evidence_in_the_reference_exists() {
-    let tests = texts("tests", ".rs");
+    let mut tests = texts("crates", ".rs");
+    tests.retain(|path, _| path.iter().nth(2).is_some_and(|directory| directory == "tests"));
+    tests.extend(texts("tests", ".rs"));
     let name = |line: &str| {
         line.trim_start()
             .strip_prefix("fn ")

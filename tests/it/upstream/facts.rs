@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use cpcap::internal::base::config::Gates;
-use cpcap::internal::base::config::release::ReleaseEffect::{AddsField, RemovesField};
-use cpcap::internal::base::config::release::{Behavior, CHANGES, GardenerRelease};
-use cpcap::internal::base::model::schema::{self, Shape, Type};
-use cpcap::internal::gardener::shoot::validation::shoot_config_types;
+use cpcap_base::config::Gates;
+use cpcap_base::config::release::ReleaseEffect::{AddsField, RemovesField};
+use cpcap_base::config::release::{Behavior, CHANGES, GardenerRelease};
+use cpcap_base::model::schema::{self, Shape, Type};
+use cpcap_gardener::shoot::validation::shoot_config_types;
 use serde_json::{Value, json};
 
 use super::{assert_none, fresh_recording, recordings};
@@ -93,7 +93,7 @@ fn extension_fields_agree() {
     let mut differences = Vec::new();
     for (_, facts) in all_facts() {
         for (name, extension) in facts["extensions"].as_object().unwrap() {
-            let provider = cpcap::internal::gardener::provider::find(name).unwrap();
+            let provider = cpcap_gardener::provider::find(name).unwrap();
             let mut types: BTreeMap<&str, &Type> = provider.others.iter().copied().collect();
             types.insert("CloudProfileConfig", provider.config.unwrap());
             types.extend(
@@ -129,7 +129,7 @@ fn gardener_feature_gates_agree() {
                     "default": release.has(Behavior::NginxIngressOffByDefault),
                     "locked": release.has(Behavior::NginxIngressGateLocked),
                 }),
-                _ if cpcap::internal::base::config::known_gate(name).is_err() => Value::Null,
+                _ if cpcap_base::config::known_gate(name).is_err() => Value::Null,
                 _ => {
                     let default = Gates::for_version(release.minor()).is_on(name);
                     json!({"default": default, "locked": false})
@@ -152,7 +152,7 @@ fn kubernetes_feature_tables_are_current() {
         assert!(fresh_recording().is_some(), "{} is not recorded", GardenerRelease::NEWEST);
         return;
     }
-    let path = root().join("src/gardener/shoot/validation/feature_tables.rs");
+    let path = root().join("crates/gardener/src/shoot/validation/feature_tables.rs");
     let marker = "// Generated from the newest recording by `tests/it/upstream/facts.rs`.\n";
     let source = std::fs::read_to_string(&path).unwrap();
     let mut expected = format!("{}{marker}", source.split_once(marker).unwrap().0);

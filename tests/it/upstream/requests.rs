@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use cpcap::internal::cli::Cli;
+use cpcap::cli::Cli;
 use serde_json::{Map, Value};
 
 use super::differences::KnownDifferences;

@@ -2,34 +2,34 @@
 //! inline object, or YAML text in a Secret or ConfigMap. Each becomes a read-only source of its own,
 //! so that findings never quote the rest of a Secret.
 
-pub(crate) mod synchronized;
-pub(crate) mod wrappers;
+pub mod synchronized;
+pub mod wrappers;
 
 use std::sync::Arc;
 
+use cpcap_base::model::object::{self, API_VERSION, DocumentContent, GROUP, ObjectKind};
+use cpcap_base::source::{Embedding, Place, Source, Sources, Span};
+use cpcap_base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 use memchr::memmem;
 use serde_json::{Value as Json, json};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::model::object::{self, API_VERSION, DocumentContent, GROUP, ObjectKind};
-use crate::base::source::{Embedding, Place, Source, Sources, Span};
-use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
+use crate::landscape::InputFile;
 
-pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
+pub const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 /// Stands in for the images that a ManagedCloudProfile's controller adds. Like any template
 /// expression, it makes the enclosing list count as incomplete.
-pub(crate) const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
+pub const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
 /// The same for the Kubernetes versions, which the controller replaces.
-pub(crate) const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesUpdate }}";
-pub(crate) const SYNCHRONIZED_HELP: &str =
+pub const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesUpdate }}";
+pub const SYNCHRONIZED_HELP: &str =
     "use `--stored FILE` or `--live` to get the entries that the ManagedCloudProfile synchronizes";
 /// Stands in for fields that cannot be separated from possibly secret text.
-pub(crate) const WITHHELD: &str = "{{ withheld }}";
+pub const WITHHELD: &str = "{{ withheld }}";
 /// How many levels of YAML inside strings are parsed.
 const MAX_DEPTH: usize = 3;
 
 /// Returns a source for each manifest that is embedded in `wrapper`.
-pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Vec<Source> {
+pub fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Vec<Source> {
     let source = sources.get(wrapper.file);
     if wrapper.fault.is_some() || source.is_patch_of().is_some() || !may_embed(source.text()) {
         return Vec::new();
@@ -66,13 +66,13 @@ pub(crate) fn extract_texts(document: &str) -> Vec<String> {
 }
 
 /// Returns whether a placeholder is one that the extraction has inserted.
-pub(crate) fn is_generated_placeholder(text: &str) -> bool {
+pub fn is_generated_placeholder(text: &str) -> bool {
     [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD].contains(&text)
 }
 
 /// Returns whether an object holds copies of a Shoot and its profile for the extensions in a seed.
 /// Those never reach a garden.
-pub(crate) fn is_seed_resource(api_version: &str, kind: &str) -> bool {
+pub fn is_seed_resource(api_version: &str, kind: &str) -> bool {
     kind == "Cluster" && api_version.starts_with("extensions.gardener.cloud/")
 }
 
@@ -302,6 +302,6 @@ fn object_label(tree: &Tree<'_>, node: NodeId) -> String {
         .replace(|character: char| !character.is_alphanumeric() && !"/-".contains(character), "_")
 }
 
-pub(crate) fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
+pub fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
     tree.string(tree.get(map, name)?.value)
 }

@@ -2,18 +2,18 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{Embedding, FileId, Place, Sources};
+use cpcap_base::yaml;
 use serde_json::Value as Json;
 
 use super::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{Embedding, FileId, Place, Sources};
-use crate::base::yaml;
+use crate::landscape::{InputFile, Landscape, parse_files};
 
 const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
 
 /// Returns whether `place` is in a profile that lacks synchronized entries, or in its wrapper.
-pub(crate) fn is_in_incomplete_profile(place: Place, sources: &Sources) -> bool {
+pub fn is_in_incomplete_profile(place: Place, sources: &Sources) -> bool {
     let mut incomplete = sources.iter().filter(|(_, source)| source.lacks_synchronized_entries);
     incomplete.any(|(file, source)| match source.embedding {
         Some(Embedding::Inline(wrapper)) if wrapper.file == place.file => {
@@ -24,11 +24,7 @@ pub(crate) fn is_in_incomplete_profile(place: Place, sources: &Sources) -> bool 
 }
 
 /// Completes the profiles in both revisions. `current` includes the exports.
-pub(crate) fn add_synchronized_entries(
-    old: &[InputFile],
-    current: &[InputFile],
-    sources: &mut Sources,
-) {
+pub fn add_synchronized_entries(old: &[InputFile], current: &[InputFile], sources: &mut Sources) {
     let [before, after] = [old, current].map(|inputs| read_incomplete_profiles(inputs, sources));
     if before.is_empty() && after.is_empty() {
         return;

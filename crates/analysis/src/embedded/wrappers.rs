@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
 use serde_json::Value as Json;
 
 use super::{
     MANAGED_PROFILE, ManifestExtractor, is_supported, may_embed, object_label, string_field,
 };
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// The deployers account for the fields of their own objects.
 const DEPLOYER_DOMAINS: [&str; 2] = ["fluxcd.io/", "argoproj.io/"];
@@ -16,7 +16,7 @@ const DEPLOYER_DOMAINS: [&str; 2] = ["fluxcd.io/", "argoproj.io/"];
 const VERSION_LABELS: [&str; 3] = ["helm.sh/chart", "app.kubernetes.io/version", "chart"];
 
 /// An object that contains Gardener manifests.
-pub(crate) struct Wrapper {
+pub struct Wrapper {
     /// `Kind/namespace/name`
     pub label: String,
     /// The labels of the manifests.
@@ -27,7 +27,7 @@ pub(crate) struct Wrapper {
     pub span: Option<Span>,
 }
 
-pub(crate) fn list_wrappers(text: &str) -> Vec<Wrapper> {
+pub fn list_wrappers(text: &str) -> Vec<Wrapper> {
     let mut extractor =
         ManifestExtractor { wrappers: Some(Vec::new()), ..ManifestExtractor::default() };
     if may_embed(text) {
@@ -100,7 +100,7 @@ impl Wrapper {
     }
 
     /// Returns the paths of the fields that differ from those of `other`.
-    pub(crate) fn list_differences<'w>(&'w self, other: &'w Self) -> Vec<&'w str> {
+    pub fn list_differences<'w>(&'w self, other: &'w Self) -> Vec<&'w str> {
         let read = |wrapper: &'w Self, path: &str| wrapper.fields.get(path).map(|(value, _)| value);
         let removed = other.fields.keys().filter(|path| !self.fields.contains_key(*path));
         let paths = self.fields.keys().chain(removed).map(String::as_str);

@@ -2,24 +2,25 @@
 
 use std::cell::OnceCell;
 
-use super::{ForecastSubject, Forecaster};
-use crate::analysis::manifest_gaps::ManifestGaps;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::config::Gates;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::gardener::apply::FieldOverlay;
-use crate::gardener::maintenance::{Cluster, SimulatedWindow};
-use crate::gardener::shoot::validation::plan_cleanup;
-use crate::gardener::shoot::{
+use cpcap_base::config::Gates;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_gardener::apply::FieldOverlay;
+use cpcap_gardener::maintenance::{Cluster, SimulatedWindow};
+use cpcap_gardener::shoot::validation::plan_cleanup;
+use cpcap_gardener::shoot::{
     AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
     ProfileCatalog, Rejection, RejectionCause, SubmittedShoot, TypeName, decide_admission,
 };
 
+use super::{ForecastSubject, Forecaster};
+use crate::manifest_gaps::ManifestGaps;
+use crate::resolution::effective_profile::EffectiveProfile;
+
 /// Builds the lookup that the provider's webhook uses, unless the provider is not supported or its
 /// `providerConfig` is missing or undecodable.
-pub(crate) fn build_image_lookup<'a>(
+pub fn build_image_lookup<'a>(
     profile: &'a EffectiveProfile<'a>,
 ) -> Option<ImageLookupCache<'a, 'a>> {
     let artifacts = profile.artifacts.as_ref()?;
@@ -30,7 +31,7 @@ pub(crate) fn build_image_lookup<'a>(
 }
 
 /// Predicts the API server's answer to updates of one Shoot.
-pub(crate) struct UpdateSimulator<'s, 'a> {
+pub struct UpdateSimulator<'s, 'a> {
     forecaster: &'s Forecaster<'s, 'a>,
     subject: ForecastSubject<'s, 'a>,
     /// The errors that the manifest has with any profile. A stored Shoot has passed these checks,
@@ -39,15 +40,12 @@ pub(crate) struct UpdateSimulator<'s, 'a> {
 }
 
 impl<'s, 'a> UpdateSimulator<'s, 'a> {
-    pub(crate) fn new(
-        forecaster: &'s Forecaster<'s, 'a>,
-        subject: ForecastSubject<'s, 'a>,
-    ) -> Self {
+    pub fn new(forecaster: &'s Forecaster<'s, 'a>, subject: ForecastSubject<'s, 'a>) -> Self {
         Self { forecaster, subject, manifest_errors: OnceCell::new() }
     }
 
     /// Validates an update that changes no field of the spec, such as a new label.
-    pub(crate) fn check_unrelated_update(&self) -> Vec<Rejection<'a>> {
+    pub fn check_unrelated_update(&self) -> Vec<Rejection<'a>> {
         let ForecastSubject { item, shoot } = self.subject;
         let mut rejections =
             self.check_update(shoot, (shoot, item.cursor()), self.forecaster.catalog);
@@ -66,7 +64,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
     }
 
     /// Validates the one request in which the controller sends all updates of a window.
-    pub(crate) fn check_window(&self, window: &SimulatedWindow<'a>) -> Vec<Rejection<'a>> {
+    pub fn check_window(&self, window: &SimulatedWindow<'a>) -> Vec<Rejection<'a>> {
         if !window.plan.moves() {
             return Vec::new();
         }

@@ -2,22 +2,23 @@
 
 use std::cell::Cell;
 
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::{
+    Cluster, MaintainedPool, MaintenancePlan, Outcome, SimulatedWindow, UpdateCause,
+};
+
 use super::new_updates::ForecastDifference;
 use super::regressions::ForecastComparison;
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, UpdateChange};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::shoot::Shoot;
-use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::{
-    Cluster, MaintainedPool, MaintenancePlan, Outcome, SimulatedWindow, UpdateCause,
-};
 
 /// Compares the forecasts of a Shoot.
 ///
 /// If both revisions of the Shoot are the same, `edits` saves the checks that have the same result
 /// in both.
-pub(crate) fn compare_forecasts<'a>(
+pub fn compare_forecasts<'a>(
     forecasters: Revisions<&Forecaster<'_, 'a>>,
     Revisions { old, new }: Revisions<ForecastSubject<'_, 'a>>,
     edits: Option<&ProfileEdits<'_>>,
@@ -141,7 +142,7 @@ fn count_shared_updates<'a>(
 }
 
 /// Lists the versions of an unchanged Shoot for which the next window has a different result.
-pub(crate) fn find_update_changes<'a>(
+pub fn find_update_changes<'a>(
     forecasters: Revisions<&Forecaster<'_, 'a>>,
     subject: ForecastSubject<'_, 'a>,
     edits: &ProfileEdits<'_>,
@@ -161,7 +162,7 @@ pub(crate) fn find_update_changes<'a>(
 ///
 /// The control plane and each pool are planned separately, because far more Shoots share those.
 /// Without `plans_pools`, a pool whose image is edited counts as affected.
-pub(crate) fn is_unaffected<'a>(
+pub fn is_unaffected<'a>(
     forecasters: Revisions<&Forecaster<'_, 'a>>,
     edits: &ProfileEdits<'_>,
     shoot: &Shoot<'a>,

@@ -3,20 +3,21 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::yaml::NodeValue;
+use cpcap_gardener::maintenance::{Cluster, SimulatedWindow};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::Component;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::Shoot;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::yaml::NodeValue;
-use crate::gardener::maintenance::{Cluster, SimulatedWindow};
-use crate::gardener::shoot::ImageVersion;
+use crate::landscape::DecodedObject;
+use crate::landscape::pairing::ObjectId;
 
 /// The names of the entries that differ between two revisions of a profile and its parent.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ProfileEdits<'a> {
+pub struct ProfileEdits<'a> {
     /// Whether any other field differs. Every Shoot may depend on it.
     is_global: bool,
     /// Whether anything differs besides the Kubernetes versions and volume types.
@@ -35,11 +36,11 @@ pub(crate) struct ProfileEdits<'a> {
 
 /// Compares the revisions of a CloudProfile once, however many children it has.
 #[derive(Default)]
-pub(crate) struct ProfileEditsCache<'a>(HashMap<Revisions<ObjectId<'a>>, ProfileEdits<'a>>);
+pub struct ProfileEditsCache<'a>(HashMap<Revisions<ObjectId<'a>>, ProfileEdits<'a>>);
 
 impl<'a> ProfileEditsCache<'a> {
     /// Finds the edits between two revisions of a profile, which need not be merged.
-    pub(crate) fn compare_objects(
+    pub fn compare_objects(
         &mut self,
         items: Revisions<&'a DecodedObject<'a>>,
         parents: Revisions<Option<&'a DecodedObject<'a>>>,
@@ -69,12 +70,12 @@ impl<'a> ProfileEditsCache<'a> {
 
 impl<'a> ProfileEdits<'a> {
     /// Compares two revisions of one object, without its parent.
-    pub(crate) fn between(old: &'a DecodedObject<'a>, new: &'a DecodedObject<'a>) -> Self {
+    pub fn between(old: &'a DecodedObject<'a>, new: &'a DecodedObject<'a>) -> Self {
         Self::default().with_objects(old, new)
     }
 
     /// The edits that lead from a parent to its new NamespacedCloudProfile `child`.
-    pub(crate) fn for_new_project(child: &'a DecodedObject<'a>) -> Self {
+    pub fn for_new_project(child: &'a DecodedObject<'a>) -> Self {
         let images = child.body.profile().into_iter().flat_map(|spec| spec.machine_images.iter());
         Self {
             is_global: true,
@@ -89,28 +90,28 @@ impl<'a> ProfileEdits<'a> {
     }
 
     /// Whether a machine type may get another default image, flavor or provider image.
-    pub(crate) fn may_change_images(&self) -> bool {
+    pub fn may_change_images(&self) -> bool {
         self.is_global || self.reaches_images
     }
 
     /// Whether a Kubernetes version may be added, removed or rescheduled.
-    pub(crate) fn may_change_kubernetes(&self) -> bool {
+    pub fn may_change_kubernetes(&self) -> bool {
         let mut edited = self.versions.iter().chain(&self.rescheduled);
         self.is_global || edited.any(|(image, _)| image.is_empty())
     }
 
     /// Whether an existing machine type may get another provider image for a version.
-    pub(crate) fn may_change_provider_image(&self, version: ImageVersion<'_>) -> bool {
+    pub fn may_change_provider_image(&self, version: ImageVersion<'_>) -> bool {
         self.is_global || self.modifies_machines || self.is_edited(version)
     }
 
     /// Whether an existing machine type may get other updates of an image, for the same kubelet.
-    pub(crate) fn may_change_updates(&self, image: &str) -> bool {
+    pub fn may_change_updates(&self, image: &str) -> bool {
         self.is_global || self.modifies_machines || self.affects_image(image)
     }
 
     /// Whether the edits concern a machine type, volume type or image version that `child` lists too.
-    pub(crate) fn overlaps(&self, child: &CloudProfile<'_>) -> bool {
+    pub fn overlaps(&self, child: &CloudProfile<'_>) -> bool {
         let machines = child.machine_types.iter().map(|entry| *entry.name);
         let mut types = machines.chain(child.volume_types.iter().map(|entry| *entry.name));
         let mut versions = child.machine_images.iter().flat_map(|image| {
@@ -123,12 +124,12 @@ impl<'a> ProfileEdits<'a> {
     }
 
     /// Whether the machine type, volume type or region of this name may differ.
-    pub(crate) fn may_change_entry(&self, name: &str) -> bool {
+    pub fn may_change_entry(&self, name: &str) -> bool {
         self.is_global || self.names.contains(name)
     }
 
     /// Whether any version of an image is edited, which can change the plan of any window.
-    pub(crate) fn affects_image(&self, name: &str) -> bool {
+    pub fn affects_image(&self, name: &str) -> bool {
         self.images.iter().any(|image| image.eq_ignore_ascii_case(name))
     }
 
@@ -151,7 +152,7 @@ impl<'a> ProfileEdits<'a> {
     }
 
     /// Some providers match a version in `providerConfig` by its prefix.
-    pub(crate) fn is_edited(&self, (image, version): ImageVersion<'_>) -> bool {
+    pub fn is_edited(&self, (image, version): ImageVersion<'_>) -> bool {
         self.versions.iter().any(|(name, edited)| {
             name.eq_ignore_ascii_case(image)
                 && (version.starts_with(edited) || edited.starts_with(version))

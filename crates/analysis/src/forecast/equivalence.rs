@@ -1,9 +1,9 @@
 //! Decides which Shoots of a profile share a forecast.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
-use crate::gardener::shoot::validation::BindingSuccessor;
+use crate::landscape::DecodedObject;
 use Ignored::{Below, Value};
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+use cpcap_gardener::shoot::validation::BindingSuccessor;
 
 /// The fields whose values often differ between Shoots, and decide nothing that depends on the
 /// profile or on a version. Every other field counts, as does the presence of these, so a new
@@ -76,7 +76,7 @@ enum Ignored {
 }
 
 /// Encodes everything that the forecast of a Shoot depends on, apart from its profile.
-pub(crate) fn equivalence_key(shoot: &DecodedObject<'_>) -> Vec<u8> {
+pub fn equivalence_key(shoot: &DecodedObject<'_>) -> Vec<u8> {
     let mut key = Vec::with_capacity(1024);
     encode_value(&shoot.document.tree, shoot.object.node, IGNORED_VALUES, &mut key);
     key.push(matches!(shoot.find_binding_successor(), BindingSuccessor::Impossible).into());

@@ -2,18 +2,19 @@
 
 use std::sync::Arc;
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_gardener::maintenance::MaintainedPool;
+use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::images::{FlavorValues, SelectedImage, sort_capabilities};
 use super::{Forecast, Forecaster};
-use crate::base::config::risk::RiskKind;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::node_setup::ACCELERATED_NETWORKING;
-use crate::gardener::shoot::ImageVersion;
 
 /// How the flavor of a pool changes with an update.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct FlavorChange {
+pub struct FlavorChange {
     /// In the order of `machineCapabilities`. Never empty.
     pub values: Vec<ValueChange>,
     /// The changed capabilities that the machine type omits, so that it claims the new value.
@@ -26,7 +27,7 @@ pub(crate) struct FlavorChange {
 
 /// A capability for which a pool gets another value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ValueChange {
+pub struct ValueChange {
     pub capability: String,
     /// The most preferred value that the flavor shares with the machine type. `None` if the flavor
     /// omits the capability.
@@ -36,13 +37,13 @@ pub(crate) struct ValueChange {
 
 impl FlavorChange {
     /// The most severe risk of the change.
-    pub(crate) fn risk(&self) -> Option<RiskKind> {
+    pub fn risk(&self) -> Option<RiskKind> {
         self.values.iter().filter_map(|change| change.risk).min()
     }
 
     /// Whether `known` has the same kinds of difference. Names do not count, because a change may
     /// rename them.
-    pub(crate) fn is_covered_by(&self, known: &Self) -> bool {
+    pub fn is_covered_by(&self, known: &Self) -> bool {
         let count = |change: &Self, risk: Option<RiskKind>| {
             change.values.iter().filter(|value| value.risk == risk).count()
         };
@@ -51,7 +52,7 @@ impl FlavorChange {
 }
 
 /// Returns `bootMode: uefi → bios`.
-pub(crate) fn format_value_changes(changes: &[ValueChange]) -> String {
+pub fn format_value_changes(changes: &[ValueChange]) -> String {
     let changes = changes.iter().map(|change| {
         let Revisions { old, new } =
             change.value.as_ref().map(|value| value.as_deref().unwrap_or("any"));
@@ -84,7 +85,7 @@ impl<'a> Forecast<'a> {
 impl<'a> Forecaster<'_, 'a> {
     /// Compares the preferred flavors of two versions of an image. Returns `None` if no region has
     /// both.
-    pub(crate) fn compare_version_flavors(
+    pub fn compare_version_flavors(
         &self,
         pool: &MaintainedPool<'a>,
         versions: Revisions<ImageVersion<'a>>,
@@ -102,7 +103,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// Returns the flavor that a pool prefers, if `region` has no provider image for it.
-    pub(crate) fn find_missing_flavor(
+    pub fn find_missing_flavor(
         &self,
         pool: &MaintainedPool<'a>,
         version: ImageVersion<'a>,
@@ -182,7 +183,7 @@ impl<'a> Forecaster<'_, 'a> {
 
     /// Finds a flavor for the machine type that the manifest declares, but that the provider's
     /// webhook drops because `providerConfig` does not have it.
-    pub(crate) fn find_unmapped_flavor(
+    pub fn find_unmapped_flavor(
         &self,
         machine_type: &str,
         (image, version): ImageVersion<'a>,

@@ -2,20 +2,21 @@
 
 use std::sync::Arc;
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::HardwareConflict;
+use cpcap_gardener::maintenance::UpdateFailure;
+use cpcap_gardener::provider::lookup::MissingArtifact;
+use cpcap_gardener::shoot::{ImageVersion, Rejection, RejectionCause};
+
 use super::flavors::FlavorChange;
 use super::images::{ArtifactFields, FlavorValues};
 use super::steps::{Component, UpdateStep};
-use crate::base::config::risk::RiskKind;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::HardwareConflict;
-use crate::gardener::maintenance::UpdateFailure;
-use crate::gardener::provider::lookup::MissingArtifact;
-use crate::gardener::shoot::{ImageVersion, Rejection, RejectionCause};
 
 /// One way in which a Shoot's forecast gets worse.
 #[derive(Clone, Debug)]
-pub(crate) struct Regression<'a> {
+pub struct Regression<'a> {
     /// The index of the worker pool in the new revision, or `None` for the whole Shoot.
     pub pool: Option<usize>,
     /// The lifecycle date after which it happens. `None` means now, or in the first windows.
@@ -25,7 +26,7 @@ pub(crate) struct Regression<'a> {
 
 /// A version of a Shoot, and the version that maintenance updates it to, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct VersionMove<'a> {
+pub struct VersionMove<'a> {
     pub component: Component,
     pub from: ImageVersion<'a>,
     pub to: Option<&'a str>,
@@ -33,7 +34,7 @@ pub(crate) struct VersionMove<'a> {
 
 /// What happens to the Shoot or pool.
 #[derive(Clone, Debug)]
-pub(crate) enum Harm<'a> {
+pub enum Harm<'a> {
     /// Every update of the Shoot is rejected.
     Blocked(RejectionCause<'a>),
     /// The Shoot keeps running, but it could not be created again.
@@ -68,7 +69,7 @@ pub(crate) enum Harm<'a> {
 }
 
 impl Harm<'_> {
-    pub(crate) fn kind(&self) -> RiskKind {
+    pub fn kind(&self) -> RiskKind {
         match self {
             Self::Blocked(_) => RiskKind::UpdatesBlocked,
             Self::Unavailable(_) => RiskKind::Unavailable,
@@ -97,7 +98,7 @@ pub(super) fn describe_step<'a>(component: Component, step: UpdateStep<'_, 'a>) 
 
 /// The architecture that a provider image seems to have, which is not that of the pool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ImageArchitecture<'a> {
+pub enum ImageArchitecture<'a> {
     /// Its name or its earlier use shows the architecture.
     Known(&'a str),
     /// A new image is mapped for this architecture too, so either mapping may be the wrong one.

@@ -3,16 +3,18 @@
 
 use std::sync::Arc;
 
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::capability::variants::VariantKeywords;
+use cpcap_gardener::node_setup::NodeField;
+use cpcap_gardener::provider::lookup::architectures::find_named_architecture;
+use cpcap_gardener::shoot::{RejectionCause, TypeName};
+
 use super::harm::{Harm, ImageArchitecture, VersionMove, describe_step};
+use super::images::list_setup_fields;
 use super::images::{ArtifactFields, FlavorValues, SelectedImage};
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::capability::variants::VariantKeywords;
-use crate::gardener::node_setup::NodeField;
-use crate::gardener::provider::lookup::architectures::find_named_architecture;
-use crate::gardener::shoot::{RejectionCause, TypeName};
 
 /// A worker pool in the old and the new forecast of its Shoot.
 pub(super) struct PoolComparison<'f, 'a> {
@@ -155,8 +157,8 @@ impl<'a> PoolComparison<'_, 'a> {
                 harms.extend(match field {
                     Some(NodeField::Image) => Some(Harm::ArtifactChanged(
                         new.version,
-                        before.list_fields(),
-                        Some(after.list_fields()),
+                        list_setup_fields(before),
+                        Some(list_setup_fields(after)),
                     )),
                     Some(NodeField::AcceleratedNetworking) => {
                         Some(Harm::NetworkingChanged(new.version, after.accelerated_networking))
@@ -167,7 +169,7 @@ impl<'a> PoolComparison<'_, 'a> {
                 field == Some(NodeField::Image)
             }
             (Some(before), None) if new.artifact.is_some() => {
-                harms.push(Harm::ArtifactChanged(new.version, before.list_fields(), None));
+                harms.push(Harm::ArtifactChanged(new.version, list_setup_fields(before), None));
                 true
             }
             _ => is_other_flavor(self.forecasters, old, new),
@@ -227,7 +229,7 @@ impl<'a> PoolComparison<'_, 'a> {
 }
 
 /// Returns the architecture that a provider image seems to be built for, unless it is the `expected` one.
-pub(crate) fn find_other_architecture<'a>(
+pub fn find_other_architecture<'a>(
     forecasters: Revisions<&Forecaster<'_, 'a>>,
     fields: &ArtifactFields<'a>,
     expected: &str,

@@ -2,31 +2,32 @@
 
 use std::sync::Arc;
 
-use crate::analysis::forecast::Forecaster;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::{Capabilities, MachineType};
-use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
-use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
-use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::node_setup::{ACCELERATED_NETWORKING, BootDisk, NodeSetup};
-use crate::gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
-use crate::gardener::shoot::ImageVersion;
+use cpcap_base::model::cloudprofile::{Capabilities, MachineType};
+use cpcap_gardener::capability::{SelectionOutcome, WorkerRequirements};
+use cpcap_gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
+use cpcap_gardener::maintenance::MaintainedPool;
+use cpcap_gardener::node_setup::{ACCELERATED_NETWORKING, BootDisk, NodeSetup};
+use cpcap_gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
+use cpcap_gardener::shoot::ImageVersion;
+
+use crate::forecast::Forecaster;
+use crate::resolution::effective_profile::EffectiveProfile;
 
 /// What the nodes of a pool get.
-pub(crate) type PoolSetup<'a> = NodeSetup<'a, ArtifactFields<'a>>;
+pub type PoolSetup<'a> = NodeSetup<'a, ArtifactFields<'a>>;
 
 /// The fields that identify a provider image, such as `ami` and its value.
 pub(crate) type ArtifactFields<'a> = Vec<(&'static str, &'a str)>;
 
 /// Capabilities and their values.
-pub(crate) type FlavorValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
+pub type FlavorValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
 /// The image version, region, machine type, architecture and requirements of a lookup.
 pub(super) type SelectionKey<'a> = (ImageVersion<'a>, [&'a str; 3], WorkerRequirements);
 
 /// What the machines of a pool boot.
 #[derive(Debug)]
-pub(crate) struct SelectedImage<'a> {
+pub struct SelectedImage<'a> {
     pub version: ImageVersion<'a>,
     /// Whether the profile has the version, and the machine type can run it.
     pub is_compatible: bool,
@@ -39,7 +40,7 @@ pub(crate) struct SelectedImage<'a> {
 }
 
 impl<'a> SelectedImage<'a> {
-    pub(crate) fn fields(&self) -> Option<&ArtifactFields<'a>> {
+    pub fn fields(&self) -> Option<&ArtifactFields<'a>> {
         self.setup().map(|setup| &setup.image)
     }
 
@@ -53,14 +54,14 @@ impl<'a> SelectedImage<'a> {
     }
 
     /// Why there is no provider image, if that is certain.
-    pub(crate) fn missing(&self) -> Option<&MissingArtifact> {
+    pub fn missing(&self) -> Option<&MissingArtifact> {
         let missing = self.artifact.as_ref()?.as_ref().err();
         missing.filter(|missing| missing.is_certain())
     }
 }
 
 impl<'a> Forecaster<'_, 'a> {
-    pub(crate) fn select_image(
+    pub fn select_image(
         &self,
         pool: &MaintainedPool<'a>,
         version: ImageVersion<'a>,
@@ -156,7 +157,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 }
 
-pub(crate) fn build_pool_setup<'a>(
+pub fn build_pool_setup<'a>(
     profile: &EffectiveProfile<'a>,
     machine_type: Option<&MachineType<'a>>,
     artifact: &Artifact<'a>,
@@ -173,16 +174,14 @@ pub(crate) fn build_pool_setup<'a>(
     }
 }
 
-impl<'a> PoolSetup<'a> {
-    /// The fields of the provider image and the networking, as reports list them.
-    pub(crate) fn list_fields(&self) -> ArtifactFields<'a> {
-        let networking = self.accelerated_networking.then_some((ACCELERATED_NETWORKING, "on"));
-        self.image.iter().copied().chain(networking).collect()
-    }
+/// The fields of the provider image and the networking, as reports list them.
+pub fn list_setup_fields<'a>(setup: &PoolSetup<'a>) -> ArtifactFields<'a> {
+    let networking = setup.accelerated_networking.then_some((ACCELERATED_NETWORKING, "on"));
+    setup.image.iter().copied().chain(networking).collect()
 }
 
 /// Returns capabilities and their values in sorted order, so that they can be compared.
-pub(crate) fn sort_capabilities<'a>(capabilities: &Capabilities<'a>) -> FlavorValues<'a> {
+pub fn sort_capabilities<'a>(capabilities: &Capabilities<'a>) -> FlavorValues<'a> {
     let mut sorted = FlavorValues::new();
     for capability in capabilities {
         let mut values: Vec<_> = capability.values.iter().map(|value| value.value).collect();

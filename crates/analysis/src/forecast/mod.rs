@@ -20,38 +20,38 @@ mod windows;
 
 use std::sync::{Arc, OnceLock};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::config::Deployment;
-use crate::base::memo::Memo;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
-use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::shoot::unmanaged::ImagePolicy;
-use crate::gardener::shoot::{
+use crate::landscape::DecodedObject;
+use crate::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::config::Deployment;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
+use cpcap_gardener::provider::lookup::Catalog;
+use cpcap_gardener::shoot::unmanaged::ImagePolicy;
+use cpcap_gardener::shoot::{
     ImageLookupCache, ProfileCatalog, Rejection, find_disallowed_values, find_unavailable_entries,
 };
 use images::{SelectedImage, SelectionKey};
 use steps::UpdateStep;
 
-pub(crate) use admission::{UpdateSimulator, build_image_lookup};
-pub(crate) use comparison::{compare_forecasts, find_update_changes, is_unaffected};
-pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
-pub(crate) use equivalence::equivalence_key;
-pub(crate) use flavors::{FlavorChange, ValueChange, format_value_changes};
-pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
-pub(crate) use image_regressions::find_other_architecture;
-pub(crate) use images::{FlavorValues, PoolSetup, build_pool_setup, sort_capabilities};
-pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
-pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};
-pub(crate) use steps::Component;
-pub(crate) use windows::{ForecastWindow, plan_for_lint};
+pub use admission::{UpdateSimulator, build_image_lookup};
+pub use comparison::{compare_forecasts, find_update_changes, is_unaffected};
+pub use edits::{ProfileEdits, ProfileEditsCache};
+pub use equivalence::equivalence_key;
+pub use flavors::{FlavorChange, ValueChange, format_value_changes};
+pub use harm::{Harm, ImageArchitecture, Regression, VersionMove};
+pub use image_regressions::find_other_architecture;
+pub use images::{FlavorValues, PoolSetup, build_pool_setup, list_setup_fields, sort_capabilities};
+pub use new_updates::{ForecastDifference, ScheduledUpdate};
+pub use next_window::{NextUpdate, NextWindow, UpdateChange};
+pub use steps::Component;
+pub use windows::{ForecastWindow, plan_for_lint};
 
 /// A Shoot as the API server stores it.
 #[derive(Clone, Copy)]
-pub(crate) struct ForecastSubject<'s, 'a> {
+pub struct ForecastSubject<'s, 'a> {
     /// Its manifest or export.
     pub item: &'a DecodedObject<'a>,
     /// Its typed fields, after defaulting.
@@ -60,7 +60,7 @@ pub(crate) struct ForecastSubject<'s, 'a> {
 
 impl<'a> ForecastSubject<'_, 'a> {
     /// The versions that the controller maintains.
-    pub(crate) fn cluster(self) -> Cluster<'a> {
+    pub fn cluster(self) -> Cluster<'a> {
         let mut cluster = Cluster::new(self.shoot);
         if !ImagePolicy::of(self.item.cursor(), self.item.release()).is_managed() {
             for pool in &mut cluster.pools {
@@ -105,7 +105,7 @@ impl<'a> Forecast<'a> {
 }
 
 /// Computes the forecasts for the Shoots of one profile. Indexes are built on first use.
-pub(crate) struct Forecaster<'p, 'a> {
+pub struct Forecaster<'p, 'a> {
     profile: &'a EffectiveProfile<'a>,
     maintenance: &'p Maintenance<'a, 'a, 'a>,
     /// The admission tables as of `start`.
@@ -128,7 +128,7 @@ pub(crate) struct Forecaster<'p, 'a> {
 
 impl<'p, 'a> Forecaster<'p, 'a> {
     /// `catalog` must be prepared for `start`, the time of the first window.
-    pub(crate) fn new(
+    pub fn new(
         profile: &'a EffectiveProfile<'a>,
         maintenance: &'p Maintenance<'a, 'a, 'a>,
         catalog: &'p ProfileCatalog<'a>,
@@ -152,10 +152,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
     }
 
     /// Uses the result of [`build_image_lookup`] for this profile, if the caller has it.
-    pub(crate) fn with_image_lookup(
-        mut self,
-        lookup: Option<&'p ImageLookupCache<'a, 'a>>,
-    ) -> Self {
+    pub fn with_image_lookup(mut self, lookup: Option<&'p ImageLookupCache<'a, 'a>>) -> Self {
         self.shared_lookup = lookup;
         self
     }

@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
+use cpcap_base::impl_detach;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::flavors::FlavorChange;
 use super::harm::{Harm, Regression};
 use super::regressions::ForecastComparison;
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::gardener::maintenance::Cluster;
-use crate::gardener::shoot::ImageVersion;
 
 /// How a change alters the forecast of a Shoot.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ForecastDifference<'a> {
+pub struct ForecastDifference<'a> {
     /// The ways in which the Shoot is worse off.
     pub regressions: Vec<Regression<'a>>,
     /// The updates that only the new revision has.
@@ -23,7 +24,7 @@ pub(crate) struct ForecastDifference<'a> {
 
 /// What consecutive windows do to one version of a Shoot.
 #[derive(Clone, Debug)]
-pub(crate) struct ScheduledUpdate<'a> {
+pub struct ScheduledUpdate<'a> {
     pub component: Component,
     /// The lifecycle date after which it happens. `None` means in the next windows.
     pub date: Option<Time>,
@@ -41,7 +42,7 @@ impl_detach!(ScheduledUpdate { from, to, unavailable; component, date, is_forced
 
 impl<'a> ScheduledUpdate<'a> {
     /// Whether nodes are drained. A Kubernetes patch only restarts kubelet.
-    pub(crate) fn drains_nodes(&self) -> bool {
+    pub fn drains_nodes(&self) -> bool {
         matches!(self.component, Component::Image(_)) || self.minor.is_some()
     }
 
@@ -171,7 +172,7 @@ impl<'a> ForecastComparison<'_, 'a> {
 
 impl<'a> Forecaster<'_, 'a> {
     /// The target of the next window, without admission, if it is not available yet.
-    pub(crate) fn find_unavailable_target(
+    pub fn find_unavailable_target(
         &self,
         cluster: Cluster<'a>,
         component: Component,
@@ -185,7 +186,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// The version that the window after `date` forces a cluster to, without admission.
-    pub(crate) fn find_forced_target(
+    pub fn find_forced_target(
         &self,
         cluster: Cluster<'a>,
         component: Component,

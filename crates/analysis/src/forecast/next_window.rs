@@ -1,14 +1,15 @@
 //! The next maintenance window of a Shoot, and how a change alters what it does to each version.
 
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_gardener::provider::lookup::MissingArtifact;
+use cpcap_gardener::shoot::{ImageVersion, RejectionCause};
+
 use super::steps::UpdateStep;
 use super::{Component, ForecastSubject, ForecastWindow, Forecaster, UpdateSimulator};
-use crate::gardener::maintenance::Cluster;
-use crate::gardener::provider::lookup::MissingArtifact;
-use crate::gardener::shoot::{ImageVersion, RejectionCause};
 
 /// What the next window does to one version.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NextUpdate<'a> {
+pub enum NextUpdate<'a> {
     To(&'a str),
     /// The target has no provider image in the Shoot's region.
     ToMissingImage(&'a str, MissingArtifact),
@@ -19,14 +20,14 @@ pub(crate) enum NextUpdate<'a> {
 }
 
 impl<'a> NextUpdate<'a> {
-    pub(crate) fn target(&self) -> Option<&'a str> {
+    pub fn target(&self) -> Option<&'a str> {
         match self {
             Self::To(target) | Self::ToMissingImage(target, _) => Some(target),
             Self::Rejected | Self::Fails => None,
         }
     }
 
-    pub(crate) fn missing(&self) -> Option<&MissingArtifact> {
+    pub fn missing(&self) -> Option<&MissingArtifact> {
         match self {
             Self::ToMissingImage(_, missing) => Some(missing),
             _ => None,
@@ -36,7 +37,7 @@ impl<'a> NextUpdate<'a> {
 
 /// A version for which the next window has a different result after a change.
 #[derive(Clone, Debug)]
-pub(crate) struct UpdateChange<'a> {
+pub struct UpdateChange<'a> {
     pub component: Component,
     pub from: ImageVersion<'a>,
     pub old: Option<NextUpdate<'a>>,
@@ -46,7 +47,7 @@ pub(crate) struct UpdateChange<'a> {
 }
 
 /// The next window of one Shoot under one revision of its profile.
-pub(crate) struct NextWindow<'f, 'a> {
+pub struct NextWindow<'f, 'a> {
     forecaster: &'f Forecaster<'f, 'a>,
     window: ForecastWindow<'a>,
     region: &'a str,
@@ -54,7 +55,7 @@ pub(crate) struct NextWindow<'f, 'a> {
 
 impl<'a> Forecaster<'_, 'a> {
     /// Returns `None` for a Shoot that is not maintained.
-    pub(crate) fn forecast_next_window(
+    pub fn forecast_next_window(
         &self,
         subject: ForecastSubject<'_, 'a>,
     ) -> Option<NextWindow<'_, 'a>> {
@@ -74,7 +75,7 @@ impl<'a> Forecaster<'_, 'a> {
 
 impl<'a> NextWindow<'_, 'a> {
     /// The versions after the window.
-    pub(crate) fn resulting_cluster(&self) -> Cluster<'a> {
+    pub fn resulting_cluster(&self) -> Cluster<'a> {
         self.window.resulting_cluster()
     }
 
@@ -93,7 +94,7 @@ impl<'a> NextWindow<'_, 'a> {
     }
 
     /// Compares `component` with `previous`, its counterpart in the `old` window.
-    pub(crate) fn compare(
+    pub fn compare(
         &self,
         component: Component,
         old: &Self,

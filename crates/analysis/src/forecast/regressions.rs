@@ -11,14 +11,15 @@
 //! - `flavorChanged`, `artifactChanged`: the version that a pool runs gets a different provider
 //!   image. For the version that it will be updated to, only swapped provider images count.
 
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::{ImagesFault, Outcome, UpdateCause};
+use cpcap_gardener::shoot::{Rejection, RejectionCause, TypeName};
+
 use super::harm::{Harm, Regression, VersionMove, describe_step};
 use super::image_regressions::PoolComparison;
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::{ImagesFault, Outcome, UpdateCause};
-use crate::gardener::shoot::{Rejection, RejectionCause, TypeName};
 
 /// Maintenance runs daily, so upgrades this close together happen in consecutive windows.
 const WINDOW_INTERVAL_SECONDS: i64 = 86_400;

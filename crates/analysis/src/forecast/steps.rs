@@ -1,15 +1,16 @@
 //! Follows one version of a Shoot through the windows of its forecast.
 
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::normalised;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::maintenance::{Cluster, Outcome, UpdateCause};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::{Forecast, ForecastWindow};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised;
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Outcome, UpdateCause};
-use crate::gardener::shoot::ImageVersion;
 
 /// A version that maintenance updates. The numbers are pool indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Component {
+pub enum Component {
     ControlPlane,
     /// The Kubernetes version of a pool that sets its own.
     Kubelet(usize),
@@ -24,7 +25,7 @@ impl Component {
         std::iter::once(Self::ControlPlane).chain(pools)
     }
 
-    pub(crate) fn pool(self) -> Option<usize> {
+    pub fn pool(self) -> Option<usize> {
         match self {
             Self::ControlPlane => None,
             Self::Kubelet(pool) | Self::Image(pool) => Some(pool),
@@ -32,7 +33,7 @@ impl Component {
     }
 
     /// The image is empty for Kubernetes.
-    pub(crate) fn find_version<'a>(self, cluster: &Cluster<'a>) -> Option<ImageVersion<'a>> {
+    pub fn find_version<'a>(self, cluster: &Cluster<'a>) -> Option<ImageVersion<'a>> {
         Some(match self {
             Self::ControlPlane => ("", cluster.kubernetes),
             Self::Kubelet(pool) => ("", cluster.pools.get(pool)?.kubernetes?),

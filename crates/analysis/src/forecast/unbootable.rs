@@ -1,21 +1,22 @@
 //! Finds the image updates after which a pool's nodes do not boot.
 
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap, HardwareConflict};
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::image_selection::PoolPlacement;
+use cpcap_gardener::maintenance::MaintainedPool;
+use cpcap_gardener::matching::IndexedMachineType;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::harm::{Harm, describe_step};
 use super::image_regressions::PoolComparison;
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, ForecastSubject, Forecaster};
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::{Answer, FlavorMap, HardwareConflict};
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::image_selection::PoolPlacement;
-use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::shoot::ImageVersion;
 
 impl<'a> Forecaster<'_, 'a> {
     /// Asks the flavor map whether a pool can boot a version.
-    pub(crate) fn find_conflict(
+    pub fn find_conflict(
         &self,
         pool: &MaintainedPool<'a>,
         region: &'a str,
@@ -45,7 +46,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// Returns the versions of a pool's first update from an image that boots to one that does not.
-    pub(crate) fn find_unbootable_step(
+    pub fn find_unbootable_step(
         &self,
         subject: ForecastSubject<'_, 'a>,
         index: usize,

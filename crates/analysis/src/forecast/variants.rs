@@ -1,13 +1,14 @@
 //! Finds the image updates that move a pool to a version for other hardware, within one forecast.
 
+use cpcap_gardener::maintenance::MaintainedPool;
+
 use super::image_regressions::has_other_features;
 use super::steps::{Component, UpdateStep};
 use super::{ForecastSubject, Forecaster};
-use crate::gardener::maintenance::MaintainedPool;
 
 impl<'a> Forecaster<'_, 'a> {
     /// Whether the version `target` of the pool's image is another variant than its current one.
-    pub(crate) fn changes_variant(
+    pub fn changes_variant(
         &self,
         pool: &MaintainedPool<'a>,
         region: &'a str,
@@ -26,7 +27,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// Returns the two versions of the first planned update that changes the variant of a pool.
-    pub(crate) fn find_variant_update(
+    pub fn find_variant_update(
         &self,
         subject: ForecastSubject<'_, 'a>,
         pool: usize,

@@ -5,20 +5,21 @@
 
 use std::sync::Arc;
 
-use super::{ForecastSubject, Forecaster, UpdateSimulator};
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::gardener::maintenance::{
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::maintenance::{
     Cluster, Maintenance, MaintenancePlan, PlanCache, SimulatedWindow, UpdateCause, just_after,
 };
-use crate::gardener::shoot::Rejection;
-use crate::gardener::shoot::validation::plan_routine_cleanup;
+use cpcap_gardener::shoot::Rejection;
+use cpcap_gardener::shoot::validation::plan_routine_cleanup;
+
+use super::{ForecastSubject, Forecaster, UpdateSimulator};
 
 /// A maintenance window that updates something or fails, or the first window.
 #[derive(Clone, Debug)]
-pub(crate) struct ForecastWindow<'a> {
+pub struct ForecastWindow<'a> {
     /// The versions before the window, and the controller's plan. Pools have no names, so that
     /// Shoots can share a window.
     pub simulated: SimulatedWindow<'a>,
@@ -39,7 +40,7 @@ impl<'a> ForecastWindow<'a> {
     }
 
     /// The next date that triggers an update or a failure, unless this window is rejected.
-    pub(crate) fn find_next_event(&self, maintenance: &Maintenance<'_, '_, 'a>) -> Option<Time> {
+    pub fn find_next_event(&self, maintenance: &Maintenance<'_, '_, 'a>) -> Option<Time> {
         let next = || maintenance.next_event(&self.resulting_cluster(), self.simulated.at);
         self.rejections.is_empty().then(next)?
     }
@@ -67,7 +68,7 @@ impl<'a> ForecastWindow<'a> {
 
 /// The controller's plan for the next window, before admission. Lint rules only explain why an
 /// update is due, and `linter::lint::shoot_forecast` reports it if a forced one is rejected.
-pub(crate) fn plan_for_lint<'a>(
+pub fn plan_for_lint<'a>(
     plans: &PlanCache<'a>,
     subject: ForecastSubject<'_, 'a>,
 ) -> Option<(Cluster<'a>, Arc<MaintenancePlan<'a>>)> {
@@ -110,10 +111,7 @@ impl VersionTransition {
 
 impl<'a> Forecaster<'_, 'a> {
     /// The consecutive windows of a Shoot up to the end of the forecast.
-    pub(crate) fn forecast_windows(
-        &self,
-        subject: ForecastSubject<'_, 'a>,
-    ) -> Arc<[ForecastWindow<'a>]> {
+    pub fn forecast_windows(&self, subject: ForecastSubject<'_, 'a>) -> Arc<[ForecastWindow<'a>]> {
         if !subject.is_maintained() {
             return Arc::new([]);
         }
@@ -127,7 +125,7 @@ impl<'a> Forecaster<'_, 'a> {
     }
 
     /// Like [`Self::forecast_windows`], with a last window that shows why the final versions stay.
-    pub(crate) fn forecast_until_settled(
+    pub fn forecast_until_settled(
         &self,
         subject: ForecastSubject<'_, 'a>,
     ) -> Arc<[ForecastWindow<'a>]> {
@@ -144,10 +142,7 @@ impl<'a> Forecaster<'_, 'a> {
 
     /// Independent windows for the Shoot's current versions: the next one, and one after each date
     /// that changes the plan.
-    pub(crate) fn forecast_timeline(
-        &self,
-        subject: ForecastSubject<'_, 'a>,
-    ) -> Arc<[ForecastWindow<'a>]> {
+    pub fn forecast_timeline(&self, subject: ForecastSubject<'_, 'a>) -> Arc<[ForecastWindow<'a>]> {
         if !subject.is_maintained() {
             return Arc::new([]);
         }

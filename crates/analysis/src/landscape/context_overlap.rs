@@ -4,14 +4,15 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use crate::analysis::landscape::pairing::ObjectKey;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::{FileId, Source};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::{FileId, Source};
+
+use crate::landscape::pairing::ObjectKey;
+use crate::landscape::{DecodedObject, Landscape};
 
 /// Maps a file to the file whose location is used to resolve its references.
-pub(crate) type HomeFiles = BTreeMap<FileId, FileId>;
+pub type HomeFiles = BTreeMap<FileId, FileId>;
 
 /// The old and the new objects with one name.
 type ComparedObjects<'l, 't> = Revisions<Vec<&'l DecodedObject<'t>>>;
@@ -24,7 +25,8 @@ impl<'t> Landscape<'t> {
     /// at the same relative path. Otherwise it matches if it is the only exact copy of either
     /// revision. A copy belongs to a different landscape, and is kept, if the same directory search
     /// also covers the compared files or if other context objects are nearer to them.
-    pub(crate) fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
+    #[doc(hidden)]
+    pub fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
         let mut by_key: HashMap<ObjectKey<'_>, ComparedObjects<'_, '_>> = HashMap::new();
         for (side, landscape) in [(Side::Old, old), (Side::New, new)] {
             for item in &landscape.items {
@@ -137,7 +139,8 @@ impl<'t> Landscape<'t> {
     }
 
     /// Sets the home file of each object.
-    pub(crate) fn settle(&mut self, origins: &HomeFiles) {
+    #[doc(hidden)]
+    pub fn settle(&mut self, origins: &HomeFiles) {
         for item in self.items.iter_mut().chain(&mut self.superseded) {
             item.home = origins.get(&item.file).copied().unwrap_or(item.home);
         }

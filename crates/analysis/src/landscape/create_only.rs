@@ -2,10 +2,11 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+
+use crate::landscape::{DecodedObject, Landscape};
 
 /// What becomes of the stored object that has the name of a create-only Shoot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +20,8 @@ pub(super) enum StoredInstance {
 }
 
 impl DecodedObject<'_> {
-    pub(crate) fn is_create_only(&self, sources: &Sources) -> bool {
+    #[doc(hidden)]
+    pub fn is_create_only(&self, sources: &Sources) -> bool {
         let files = &sources.deployment().create_only_files;
         self.object.kind == ObjectKind::Shoot && files.contains(&self.file.0)
     }
@@ -56,7 +58,8 @@ pub(super) fn classify_stored_instances(
 }
 
 impl Landscape<'_> {
-    pub(crate) fn remove_create_only(&mut self, sources: &Sources) {
+    #[doc(hidden)]
+    pub fn remove_create_only(&mut self, sources: &Sources) {
         if !sources.deployment().create_only_files.is_empty() {
             self.retain(|_, item| !item.is_create_only(sources));
         }
@@ -64,7 +67,8 @@ impl Landscape<'_> {
 
     /// Turns the changes to create-only Shoots into additions, and drops those that do not change.
     /// Returns the create-only Shoots of the `old` revision.
-    pub(crate) fn recreate_shoots<'o>(
+    #[doc(hidden)]
+    pub fn recreate_shoots<'o>(
         &mut self,
         old: &mut Landscape<'o>,
         sources: &Sources,

@@ -3,19 +3,20 @@
 use std::collections::HashSet;
 use std::sync::OnceLock;
 
-use crate::analysis::landscape::create_only::{StoredInstance, classify_stored_instances};
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::base::deployment::ApplyMode;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::ProfileReference;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::base::source::units::Membership;
-use crate::base::yaml::{NodeId, YamlDocument};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::ProfileReference;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_base::source::units::Membership;
+use cpcap_base::yaml::{NodeId, YamlDocument};
+
+use crate::landscape::create_only::{StoredInstance, classify_stored_instances};
+use crate::landscape::{DecodedObject, Landscape, ObjectSpec};
 
 impl<'t> ObjectSpec<'t> {
     pub(super) fn read(kind: ObjectKind, object: Cursor<'t>) -> Self {
@@ -32,7 +33,8 @@ impl<'t> ObjectSpec<'t> {
 impl<'t> DecodedObject<'t> {
     /// Copies the object, taking its content from the root of `edited` if that is given. Decoding
     /// problems refer to nodes of the original tree, so an edited copy has none.
-    pub(crate) fn with_content(&self, edited: Option<&'t YamlDocument<'t>>) -> Self {
+    #[doc(hidden)]
+    pub fn with_content(&self, edited: Option<&'t YamlDocument<'t>>) -> Self {
         let document = edited.unwrap_or(self.document);
         let mut object = self.object.clone();
         object.node = edited.and_then(|edited| edited.tree.root()).unwrap_or(object.node);
@@ -54,61 +56,68 @@ impl<'t> DecodedObject<'t> {
         }
     }
 
-    pub(crate) fn is_shoot(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_shoot(&self) -> bool {
         self.object.kind == ObjectKind::Shoot
     }
 
     /// The node at a path below the object.
-    pub(crate) fn find_node(&self, path: &FieldPath) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn find_node(&self, path: &FieldPath) -> Option<NodeId> {
         path.find_node(&self.document.tree, self.object.node)
     }
 
     /// Whether the object comes from an export of the stored state (`--stored`).
-    pub(crate) fn is_stored_state(&self, sources: &Sources) -> bool {
+    #[doc(hidden)]
+    pub fn is_stored_state(&self, sources: &Sources) -> bool {
         sources.deployment().stored_files.contains(&self.file.0)
     }
 
-    pub(crate) fn apply_mode(&self, sources: &Sources) -> ApplyMode {
+    #[doc(hidden)]
+    pub fn apply_mode(&self, sources: &Sources) -> ApplyMode {
         sources.apply_mode(|| self.object.owned_key())
     }
 
     /// The unit that applies the object in the new revision.
-    pub(crate) fn membership<'s>(&self, sources: &'s Sources) -> Option<Membership<'s>> {
+    #[doc(hidden)]
+    pub fn membership<'s>(&self, sources: &'s Sources) -> Option<Membership<'s>> {
         let units = Some(&sources.units.new).filter(|units| !units.is_empty())?;
         units.find(&self.object.owned_key())
     }
 
     /// Whether its deployer leaves the object alone once it exists.
-    pub(crate) fn is_withheld(&self, sources: &Sources) -> bool {
+    #[doc(hidden)]
+    pub fn is_withheld(&self, sources: &Sources) -> bool {
         !sources.units.is_empty() && sources.units.withholds_updates(&self.object.owned_key())
     }
 }
 
 impl<'t> Landscape<'t> {
     /// Collects objects into a landscape that has no files of its own.
-    pub(crate) fn from_objects(objects: impl Iterator<Item = DecodedObject<'t>>) -> Self {
+    #[doc(hidden)]
+    pub fn from_objects(objects: impl Iterator<Item = DecodedObject<'t>>) -> Self {
         let mut landscape = Self::default();
         landscape.items.reserve_exact(objects.size_hint().0);
         objects.for_each(|object| landscape.push(object));
         landscape
     }
 
-    pub(crate) fn add_objects(&mut self, objects: impl IntoIterator<Item = DecodedObject<'t>>) {
+    #[doc(hidden)]
+    pub fn add_objects(&mut self, objects: impl IntoIterator<Item = DecodedObject<'t>>) {
         objects.into_iter().for_each(|object| self.push(object));
     }
 
     /// Replaces each object with the result of `convert`, if there is one.
-    pub(crate) fn rewrite(
-        &mut self,
-        convert: impl FnMut(DecodedObject<'t>) -> Option<DecodedObject<'t>>,
-    ) {
+    #[doc(hidden)]
+    pub fn rewrite(&mut self, convert: impl FnMut(DecodedObject<'t>) -> Option<DecodedObject<'t>>) {
         self.by_kind.clear();
         let items = std::mem::take(&mut self.items);
         self.add_objects(items.into_iter().filter_map(convert));
     }
 
     /// Removes and returns the exported objects of this context that also have a manifest.
-    pub(crate) fn take_exports(
+    #[doc(hidden)]
+    pub fn take_exports(
         &mut self,
         revisions: Revisions<&Landscape<'_>>,
         sources: &Sources,

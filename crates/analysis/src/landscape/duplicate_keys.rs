@@ -1,12 +1,12 @@
 //! Fields that a duplicate key overwrites. kubectl sends only the last value; the overwritten
 //! fields should not also be reported as missing.
 
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::yaml::{NodeId, NodeValue, ProblemKind, Tree, YamlDocument};
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::yaml::{NodeId, NodeValue, ProblemKind, Tree, YamlDocument};
 
 /// The fields that appear only in an overwritten value.
 #[must_use]
-pub(crate) fn overwritten_fields(document: &YamlDocument<'_>, object: NodeId) -> Vec<FieldPath> {
+pub fn overwritten_fields(document: &YamlDocument<'_>, object: NodeId) -> Vec<FieldPath> {
     let mut fields = Vec::new();
     if document
         .problems

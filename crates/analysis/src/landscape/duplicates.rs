@@ -4,17 +4,18 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::analysis::landscape::pairing::{KEY_FIELDS, ObjectKey};
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::base::finding::Subject;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place};
-use crate::base::yaml::{YamlDocument, may_be_template};
+use cpcap_base::finding::Subject;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Place};
+use cpcap_base::yaml::{YamlDocument, may_be_template};
+
+use crate::landscape::pairing::{KEY_FIELDS, ObjectKey};
+use crate::landscape::{DecodedObject, Landscape, ParsedFile};
 
 /// Several definitions of an object in one file, any of which may take effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct DuplicateObjects {
+pub struct DuplicateObjects {
     /// The kind, namespace and name that they share.
     pub subject: Subject,
     /// The location of each definition's name.
@@ -24,7 +25,8 @@ pub(crate) struct DuplicateObjects {
 impl<'t> Landscape<'t> {
     /// The duplicates within a file for which the effective definition cannot be determined.
     #[must_use]
-    pub(crate) fn unclear(&self) -> Vec<DuplicateObjects> {
+    #[doc(hidden)]
+    pub fn unclear(&self) -> Vec<DuplicateObjects> {
         let mut by_key: BTreeMap<(FileId, ObjectKey<'_>), Vec<&DecodedObject<'t>>> =
             BTreeMap::new();
         let by_file = self.items.chunk_by(|a, b| a.file == b.file);
@@ -44,13 +46,15 @@ impl<'t> Landscape<'t> {
 
     /// The unresolved duplicates that include `item`, if any.
     #[must_use]
-    pub(crate) fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
+    #[doc(hidden)]
+    pub fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
         self.unclear().into_iter().find(|copies| copies.places.contains(&item.name_at()))
     }
 
     /// All objects in input order, including superseded duplicates.
     #[must_use]
-    pub(crate) fn all(&self) -> Vec<&DecodedObject<'t>> {
+    #[doc(hidden)]
+    pub fn all(&self) -> Vec<&DecodedObject<'t>> {
         let mut objects: Vec<&DecodedObject<'t>> =
             self.items.iter().chain(&self.superseded).collect();
         if !self.superseded.is_empty() {
@@ -86,7 +90,8 @@ impl<'t> Landscape<'t> {
     /// Each duplicate in a file, paired with the last definition. Excludes patches, objects with an
     /// unreadable name, and templates, which may render only one of the definitions.
     #[must_use]
-    pub(crate) fn repeated(&self) -> Vec<(&DecodedObject<'t>, &DecodedObject<'t>)> {
+    #[doc(hidden)]
+    pub fn repeated(&self) -> Vec<(&DecodedObject<'t>, &DecodedObject<'t>)> {
         let mut pairs: Vec<_> = self.superseded().collect();
         let by_file = self.items.chunk_by(|a, b| a.file == b.file);
         let is_plain = |items: &&[DecodedObject<'_>]| !may_be_template(items[0].text);

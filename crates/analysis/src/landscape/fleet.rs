@@ -1,11 +1,12 @@
 //! Tells whether the Shoots that may use a profile were all read.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+
+use crate::landscape::DecodedObject;
 
 /// Whether an export has the Shoots of all namespaces.
-pub(crate) fn has_whole_fleet(sources: &Sources) -> bool {
+pub fn has_whole_fleet(sources: &Sources) -> bool {
     sources
         .deployment()
         .exports
@@ -14,10 +15,7 @@ pub(crate) fn has_whole_fleet(sources: &Sources) -> bool {
 }
 
 /// If users of `profile` may be in a namespace that was not read, describes those that were.
-pub(crate) fn describe_partial_fleet(
-    profile: &DecodedObject<'_>,
-    sources: &Sources,
-) -> Option<String> {
+pub fn describe_partial_fleet(profile: &DecodedObject<'_>, sources: &Sources) -> Option<String> {
     let namespaces =
         sources.deployment().exports.iter().find_map(|export| export.namespaces.as_deref())?;
     let is_read = profile.object.kind == ObjectKind::NamespacedCloudProfile

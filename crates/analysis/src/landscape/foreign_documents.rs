@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::object::{self, DocumentContent, GROUP, ObjectKind};
+use cpcap_base::yaml::{ProblemKind, YamlDocument};
 use memchr::memmem;
 
-use crate::analysis::landscape::templates::is_structured;
-use crate::base::model::object::{self, DocumentContent, GROUP, ObjectKind};
-use crate::base::yaml::{ProblemKind, YamlDocument};
+use crate::landscape::templates::is_structured;
 
 /// Clears the syntax errors of unrelated documents and returns their indices.
 pub(super) fn ignore_foreign_documents(
@@ -34,7 +34,7 @@ fn has_marker(text: &str, document: &YamlDocument<'_>) -> bool {
     !is_map
         && text
             .get(document.span.range())
-            .is_some_and(|text| crate::base::yaml::template(text).is_some())
+            .is_some_and(|text| cpcap_base::yaml::template(text).is_some())
 }
 
 /// Whether a document is, or may be, a Gardener manifest that cpcap validates.
@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     fn ours(text: &str) -> Vec<bool> {
-        crate::base::yaml::read(text)
+        cpcap_base::yaml::read(text)
             .iter()
             .map(|document| may_be_gardener_manifest(text, document))
             .collect()

@@ -5,13 +5,14 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::object::ObjectKind;
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscape::{DecodedObject, Landscape};
 
 /// A form of a Shoot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ShootForm {
+pub enum ShootForm {
     /// What will be applied.
     Manifest,
     /// What is running.
@@ -20,7 +21,8 @@ pub(crate) enum ShootForm {
 
 impl<'t> Landscape<'t> {
     /// The forms that are not in `items`. Their counterparts may be in another landscape.
-    pub(crate) fn other_forms(&self) -> &[DecodedObject<'t>] {
+    #[doc(hidden)]
+    pub fn other_forms(&self) -> &[DecodedObject<'t>] {
         &self.other_forms
     }
 

@@ -3,15 +3,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::RecognizedObject;
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::yaml::{NodeValue, Tree, YamlDocument};
 use memchr::memmem;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::RecognizedObject;
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::yaml::{NodeValue, Tree, YamlDocument};
-
 /// The file names that Kustomize accepts for a kustomization.
-pub(crate) const KUSTOMIZATION_FILE_NAMES: [&str; 3] =
+pub const KUSTOMIZATION_FILE_NAMES: [&str; 3] =
     ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// The evidence that an object is a patch.
@@ -25,11 +24,7 @@ pub enum PatchEvidence {
 
 /// The patch files that a kustomization lists, resolved against its directory.
 #[must_use]
-pub(crate) fn listed_patches(
-    path: &str,
-    text: &str,
-    documents: &[YamlDocument<'_>],
-) -> BTreeSet<String> {
+pub fn listed_patches(path: &str, text: &str, documents: &[YamlDocument<'_>]) -> BTreeSet<String> {
     let mut files = BTreeSet::new();
     let Some(directory) = find_directory(path) else { return files };
     for document in documents {
@@ -50,7 +45,7 @@ pub(crate) fn listed_patches(
 }
 
 /// Joins two paths and removes `.` and `..` components.
-pub(crate) fn join_paths(directory: &str, path: &str) -> String {
+pub fn join_paths(directory: &str, path: &str) -> String {
     let root = if directory.starts_with('/') { "/" } else { "" };
     let mut parts: Vec<&str> = Vec::new();
     for part in directory.split('/').chain(path.split('/')) {
@@ -64,7 +59,7 @@ pub(crate) fn join_paths(directory: &str, path: &str) -> String {
 }
 
 /// Normalises a path for comparison with the listed patches.
-pub(crate) fn normalize_path(path: &str) -> String {
+pub fn normalize_path(path: &str) -> String {
     let (directory, base) = split_path(path);
     join_paths(directory, base)
 }
@@ -122,11 +117,11 @@ pub(super) fn remove_directive_problems(problems: &mut Vec<ShapeProblem>) {
 }
 
 /// Returns the directory of a kustomization, and `None` for any other file.
-pub(crate) fn find_directory(path: &str) -> Option<&str> {
+pub fn find_directory(path: &str) -> Option<&str> {
     is_kustomization(path).then(|| split_path(path).0)
 }
 
-pub(crate) fn is_kustomization(path: &str) -> bool {
+pub fn is_kustomization(path: &str) -> bool {
     KUSTOMIZATION_FILE_NAMES.contains(&split_path(path).1)
 }
 
@@ -140,7 +135,7 @@ mod tests {
             {path: ../base/../b.yaml}\npatchesStrategicMerge:\n- c/d.yaml\n- |\n  e: \
             f\npatchesJson6902:\n- path: g.json\n  target: {kind: Shoot}\nresources:\n- ../base\n";
         let patches = |name: &str| {
-            listed_patches(name, text, &crate::base::yaml::read(text))
+            listed_patches(name, text, &cpcap_base::yaml::read(text))
                 .into_iter()
                 .collect::<Vec<_>>()
         };
@@ -177,7 +172,7 @@ mod tests {
             let patches = listed_patches(
                 &format!("{directory}kustomization.yaml"),
                 text,
-                &crate::base::yaml::read(text),
+                &cpcap_base::yaml::read(text),
             );
             assert!(
                 patches.contains(&normalize_path(&format!("{directory}a.yaml"))),

@@ -1,62 +1,63 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
-pub(crate) mod context_overlap;
+pub mod context_overlap;
 mod create_only;
 mod derived;
-pub(crate) mod duplicate_keys;
+pub mod duplicate_keys;
 pub(crate) mod duplicates;
-pub(crate) mod export;
-pub(crate) mod fleet;
+pub mod export;
+pub mod fleet;
 mod foreign_documents;
-pub(crate) mod forms;
-pub(crate) mod kustomize;
+pub mod forms;
+pub mod kustomize;
 mod offsets;
-pub(crate) mod pairing;
-pub(crate) mod placeholders;
-pub(crate) mod rejected_fields;
+pub mod pairing;
+pub mod placeholders;
+#[cfg(test)]
+mod printed_paths;
+pub mod rejected_fields;
 mod selection;
-pub(crate) mod separators;
-pub(crate) mod shoot_counts;
+pub mod separators;
+pub mod shoot_counts;
 mod stored_order;
 mod templates;
 mod unchecked_fields;
-pub(crate) mod unreadable_fields;
+pub mod unreadable_fields;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
 
-use crate::analysis::landscape::kustomize::PatchEvidence;
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::landscape::separators::MissingSeparator;
-use crate::analysis::landscape::templates::{
-    find_marker, find_template, is_broken, read_documents,
-};
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::base::config::Preview;
-use crate::base::finding::Subject;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::object::{
+use cpcap_base::config::Preview;
+use cpcap_base::finding::Subject;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::object::{
     self, DocumentContent, ForeignObject, ObjectKind, RecognizedObject, UnrecognizedObject,
 };
-use crate::base::model::path::Path;
-use crate::base::model::schema;
-use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
-use crate::base::model::shoot::{ProfileReference, Shoot};
-use crate::base::progress::Step;
-use crate::base::release::GardenerRelease;
-use crate::base::source::{FileId, Source, Sources, Span};
-use crate::base::threads;
-use crate::base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
-use crate::gardener::field_support::DecodedSection;
-use crate::gardener::hardware::HardwareIndex;
-use crate::gardener::merge::RawObject;
-use crate::gardener::release_fields;
-use crate::gardener::shoot::unmanaged::read_shoot;
-use crate::gardener::shoot::validation::BindingSuccessor;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::schema;
+use cpcap_base::model::shape::{self, ShapeKind, ShapeProblem};
+use cpcap_base::model::shoot::{ProfileReference, Shoot};
+use cpcap_base::progress::Step;
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::source::{FileId, Source, Sources, Span};
+use cpcap_base::threads;
+use cpcap_base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
+use cpcap_gardener::field_support::DecodedSection;
+use cpcap_gardener::hardware::HardwareIndex;
+use cpcap_gardener::merge::RawObject;
+use cpcap_gardener::release_fields;
+use cpcap_gardener::shoot::unmanaged::read_shoot;
+use cpcap_gardener::shoot::validation::BindingSuccessor;
 
-pub(crate) use templates::UnrenderedTemplate;
+use crate::landscape::kustomize::PatchEvidence;
+use crate::landscape::rejected_fields::RejectedFields;
+use crate::landscape::separators::MissingSeparator;
+use crate::landscape::templates::{find_marker, find_template, is_broken, read_documents};
+use crate::landscape::unreadable_fields::UnreadableFields;
+
+pub use templates::UnrenderedTemplate;
 
 /// A file to parse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,7 +137,8 @@ pub enum ObjectSpec<'t> {
 impl<'t> ObjectSpec<'t> {
     /// The spec of a profile as written, without anything inherited from a parent.
     #[must_use]
-    pub(crate) fn profile(&self) -> Option<&CloudProfile<'t>> {
+    #[doc(hidden)]
+    pub fn profile(&self) -> Option<&CloudProfile<'t>> {
         match self {
             Self::CloudProfile(profile) => Some(profile),
             Self::NamespacedCloudProfile(child) => Some(&child.spec),
@@ -174,7 +176,7 @@ pub enum OtherKind<'t> {
 impl OtherKind<'_> {
     /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     #[must_use]
-    pub(crate) fn may_be_ours(&self) -> bool {
+    pub fn may_be_ours(&self) -> bool {
         match self {
             Self::Unknown(unknown) => unknown.may_be_ours(),
             Self::List(_) => false,
@@ -213,7 +215,6 @@ pub struct Landscape<'t> {
 
 impl OtherDocument<'_> {
     /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
-    #[must_use]
     pub(crate) fn may_be_ours(&self) -> bool {
         !self.is_stranger && self.what.may_be_ours()
     }
@@ -231,12 +232,14 @@ impl OtherDocument<'_> {
 
 impl<'t> DecodedObject<'t> {
     /// The Gardener release that the object is validated against.
-    pub(crate) fn release(&self) -> GardenerRelease {
+    #[doc(hidden)]
+    pub fn release(&self) -> GardenerRelease {
         self.source.release()
     }
 
     /// The facts about the machine types of `profile`, which is this object or its merge.
-    pub(crate) fn hardware(&self, profile: &CloudProfile<'t>) -> HardwareIndex<'t> {
+    #[doc(hidden)]
+    pub fn hardware(&self, profile: &CloudProfile<'t>) -> HardwareIndex<'t> {
         HardwareIndex::new(profile, self.source.machine_catalogs.as_deref())
     }
 
@@ -254,7 +257,8 @@ impl<'t> DecodedObject<'t> {
 
     /// The identity of the object in findings.
     #[must_use]
-    pub(crate) fn subject(&self) -> &Arc<Subject> {
+    #[doc(hidden)]
+    pub fn subject(&self) -> &Arc<Subject> {
         let named = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         self.subject.get_or_init(|| {
             Arc::new(Subject {
@@ -269,7 +273,8 @@ impl<'t> DecodedObject<'t> {
 
     /// The subject, if it has been created. If not, no finding refers to this object.
     #[must_use]
-    pub(crate) fn known_subject(&self) -> Option<&Arc<Subject>> {
+    #[doc(hidden)]
+    pub fn known_subject(&self) -> Option<&Arc<Subject>> {
         self.subject.get()
     }
 
@@ -287,14 +292,16 @@ impl<'t> DecodedObject<'t> {
 
     /// Whether an edit can be planned. Placeholders are no obstacle in a file as it is written,
     /// because its edit is only printed.
-    pub(crate) fn is_editable(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_editable(&self) -> bool {
         let is_written = self.source.rendered_from().is_none() && self.source.embedding.is_none();
         self.is_decoded() || is_written && self.document.readable() && self.shape.is_empty()
     }
 
     /// Whether a `name` or `namespace/name` argument selects this object.
     #[must_use]
-    pub(crate) fn is_called(&self, text: &str) -> bool {
+    #[doc(hidden)]
+    pub fn is_called(&self, text: &str) -> bool {
         let (_, namespace, name) = self.key();
         match text.split_once('/') {
             Some(qualified) => qualified == (namespace, name),
@@ -304,18 +311,21 @@ impl<'t> DecodedObject<'t> {
 
     /// The size of the object as compact JSON, in bytes. Cached.
     #[must_use]
-    pub(crate) fn size(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn size(&self) -> u64 {
         self.sizes().written.whole()
     }
 
     /// The size of one node as compact JSON, in bytes.
     #[must_use]
-    pub(crate) fn size_of(&self, node: NodeId) -> u64 {
+    #[doc(hidden)]
+    pub fn size_of(&self, node: NodeId) -> u64 {
         self.sizes().written.of(&self.document.tree, node)
     }
 
     /// The size of a CloudProfile's copy in the status of a child. `measure` runs once.
-    pub(crate) fn inherited_size(&self, measure: impl FnOnce() -> u64) -> u64 {
+    #[doc(hidden)]
+    pub fn inherited_size(&self, measure: impl FnOnce() -> u64) -> u64 {
         *self.sizes().inherited.get_or_init(measure)
     }
 
@@ -401,7 +411,8 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
 impl ParsedFile<'_> {
     /// Finds a second manifest in a document, which means that a `---` is missing.
     #[must_use]
-    pub(crate) fn lost_manifest(&self, document: &YamlDocument<'_>) -> Option<MissingSeparator> {
+    #[doc(hidden)]
+    pub fn lost_manifest(&self, document: &YamlDocument<'_>) -> Option<MissingSeparator> {
         if self.strangers.contains(&document.index) {
             return None;
         }
@@ -411,7 +422,8 @@ impl ParsedFile<'_> {
 
     /// Whether unrendered template syntax makes a document impossible to validate.
     #[must_use]
-    pub(crate) fn is_broken_template(&self, document: &YamlDocument<'_>) -> bool {
+    #[doc(hidden)]
+    pub fn is_broken_template(&self, document: &YamlDocument<'_>) -> bool {
         self.template.is_some_and(|template| template.broken)
             && is_broken(document)
             && !self.strangers.contains(&document.index)
@@ -428,7 +440,8 @@ impl<'t> Landscape<'t> {
 
     /// Like [`Self::new`], but also accepts the fields of enabled preview features.
     #[must_use]
-    pub(crate) fn with_preview(
+    #[doc(hidden)]
+    pub fn with_preview(
         files: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         preview: Preview,
     ) -> Self {
@@ -452,14 +465,16 @@ impl<'t> Landscape<'t> {
 
     /// A shared landscape without objects.
     #[must_use]
-    pub(crate) fn empty() -> &'t Self {
+    #[doc(hidden)]
+    pub fn empty() -> &'t Self {
         static EMPTY: OnceLock<Landscape<'static>> = OnceLock::new();
         EMPTY.get_or_init(Landscape::default)
     }
 
     /// The files that the objects were decoded from.
     #[must_use]
-    pub(crate) fn files(&self) -> &[&'t ParsedFile<'t>] {
+    #[doc(hidden)]
+    pub fn files(&self) -> &[&'t ParsedFile<'t>] {
         &self.files
     }
 
@@ -511,14 +526,16 @@ impl<'t> Landscape<'t> {
     /// Whether a Shoot or NamespacedCloudProfile may have been missed because of a syntax error or
     /// a misspelled kind.
     #[must_use]
-    pub(crate) fn hides_users(&self) -> bool {
+    #[doc(hidden)]
+    pub fn hides_users(&self) -> bool {
         self.hides_objects
             || self.has_unknown_documents
             || self.others.iter().any(OtherDocument::may_be_ours)
     }
 
     /// Whether a profile may have been missed.
-    pub(crate) fn hides_profiles(&self) -> bool {
+    #[doc(hidden)]
+    pub fn hides_profiles(&self) -> bool {
         self.hides_objects && (self.hides_documents || !self.hides_shoot_names)
     }
 
@@ -615,7 +632,8 @@ impl<'t> Landscape<'t> {
 
     /// The only object of a kind, provided that all objects come from one file.
     #[must_use]
-    pub(crate) fn only(&self, kind: ObjectKind) -> Option<&DecodedObject<'t>> {
+    #[doc(hidden)]
+    pub fn only(&self, kind: ObjectKind) -> Option<&DecodedObject<'t>> {
         let [only] = self.by_kind.get(&kind)?.as_slice() else {
             return None;
         };

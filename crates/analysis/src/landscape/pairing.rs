@@ -3,56 +3,61 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use cpcap_base::finding::{Finding, Subject, SubjectId};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Place};
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::finding::{Finding, Subject, SubjectId};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place};
+use crate::landscape::{DecodedObject, Landscape};
 
 /// The kind, namespace and name of an object.
-pub(crate) type ObjectKey<'a> = (ObjectKind, &'a str, &'a str);
+pub type ObjectKey<'a> = (ObjectKind, &'a str, &'a str);
 
 /// The fields of the key.
 pub(super) const KEY_FIELDS: [&str; 2] = ["metadata.name", "metadata.namespace"];
 
 /// Identifies an object by file, document index and path within a `List`.
-pub(crate) type ObjectId<'a> = (FileId, usize, &'a FieldPath);
+pub type ObjectId<'a> = (FileId, usize, &'a FieldPath);
 
 impl DecodedObject<'_> {
     /// The kind, namespace and name. CloudProfiles are cluster-scoped, so their namespace is
     /// ignored.
     #[must_use]
-    pub(crate) fn key(&self) -> ObjectKey<'_> {
+    #[doc(hidden)]
+    pub fn key(&self) -> ObjectKey<'_> {
         let object = &self.object;
         (object.kind, object.namespace(), *object.meta.name)
     }
 
     /// Whether its name or namespace could not be read.
     #[must_use]
-    pub(crate) fn hides_key(&self) -> bool {
+    #[doc(hidden)]
+    pub fn hides_key(&self) -> bool {
         !self.unread.is_empty()
             && KEY_FIELDS.iter().any(|path| self.unread.hides(&FieldPath::from(*path)))
     }
 
     /// The ID of the object, which is unique even if names are not.
     #[must_use]
-    pub(crate) fn object_id(&self) -> ObjectId<'_> {
+    #[doc(hidden)]
+    pub fn object_id(&self) -> ObjectId<'_> {
         (self.file, self.document.index, &self.object.prefix)
     }
 
     /// The location of `metadata.name`.
     #[must_use]
-    pub(crate) fn name_at(&self) -> Place {
+    #[doc(hidden)]
+    pub fn name_at(&self) -> Place {
         Place { file: self.file, span: self.object.meta.name.span }
     }
 
     /// Whether two objects are equal, ignoring comments and key order.
     #[must_use]
-    pub(crate) fn is_equivalent(&self, other: &DecodedObject<'_>) -> bool {
+    #[doc(hidden)]
+    pub fn is_equivalent(&self, other: &DecodedObject<'_>) -> bool {
         let [own_text, other_text] =
             [self, other].map(|item| item.text.get(item.document.span.range()));
         let matched =
@@ -66,7 +71,8 @@ impl DecodedObject<'_> {
 
     /// Whether two objects have equal specs.
     #[must_use]
-    pub(crate) fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
+    #[doc(hidden)]
+    pub fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
         let spec = self.cursor().field("spec");
         let other_spec = other.cursor().field("spec");
         self.is_equivalent(other) || spec.same_as(other_spec)
@@ -74,18 +80,21 @@ impl DecodedObject<'_> {
 
     /// Whether a finding refers to this object.
     #[must_use]
-    pub(crate) fn is_meant_by(&self, finding: &Finding) -> bool {
+    #[doc(hidden)]
+    pub fn is_meant_by(&self, finding: &Finding) -> bool {
         (finding.place.file, finding.subject.document) == (self.file, self.document.index)
             && finding.field.below(&self.object.prefix).is_some()
     }
 
-    /// Whether both are the same object of one [`Sources`](crate::base::source::Sources).
-    pub(crate) fn is_same_object(&self, other: &DecodedObject<'_>) -> bool {
+    /// Whether both are the same object of one [`Sources`](cpcap_base::source::Sources).
+    #[doc(hidden)]
+    pub fn is_same_object(&self, other: &DecodedObject<'_>) -> bool {
         self.object_id() == other.object_id()
     }
 
     /// The ID that the findings about this object have.
-    pub(crate) fn subject_id(&self) -> SubjectId {
+    #[doc(hidden)]
+    pub fn subject_id(&self) -> SubjectId {
         self.subject().id
     }
 }
@@ -118,7 +127,7 @@ pub struct AmbiguousPairing {
 impl AmbiguousPairing {
     /// Whether one file contains several candidates, so that paths cannot distinguish them.
     #[must_use]
-    pub(crate) fn share_a_file(&self) -> bool {
+    pub fn share_a_file(&self) -> bool {
         [&self.old, &self.new].into_iter().any(|places| {
             let mut known = HashSet::new();
             places.iter().any(|place| !known.insert(place.file))
@@ -127,7 +136,7 @@ impl AmbiguousPairing {
 
     /// Records the locations of the candidates.
     #[must_use]
-    pub(crate) fn new(group: &AmbiguousGroup<'_>) -> Self {
+    pub fn new(group: &AmbiguousGroup<'_>) -> Self {
         let places =
             |items: &[&DecodedObject<'_>]| items.iter().map(|item| item.name_at()).collect();
         let subject = group
@@ -147,7 +156,7 @@ impl AmbiguousPairing {
 
 /// The result of matching two revisions.
 #[derive(Debug, Default)]
-pub(crate) struct RevisionPairing<'a> {
+pub struct RevisionPairing<'a> {
     /// The matched, added and removed objects, sorted by name and path.
     pub pairs: Vec<ObjectRevisions<'a>>,
     /// The objects with several possible matches.
@@ -158,7 +167,7 @@ impl<'a> RevisionPairing<'a> {
     /// Matches objects by name, then by relative path. A moved object is recognised by its content,
     /// or by being the only one left in both revisions.
     #[must_use]
-    pub(crate) fn new(old: &'a Landscape<'a>, new: &'a Landscape<'a>) -> Self {
+    pub fn new(old: &'a Landscape<'a>, new: &'a Landscape<'a>) -> Self {
         let mut groups: BTreeMap<ObjectKey<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
         for item in &old.items {
             groups.entry(item.key()).or_default().old.push(item);
@@ -298,7 +307,7 @@ impl<'a> AmbiguousGroup<'a> {
 
 /// A pairing that the caller has already computed.
 #[derive(Debug, Default)]
-pub(crate) struct KnownPairing<'a> {
+pub struct KnownPairing<'a> {
     /// Maps each new object to the stored object it replaces.
     pub stored: BTreeMap<ObjectId<'a>, ObjectId<'a>>,
     /// The context objects to keep.
@@ -307,7 +316,7 @@ pub(crate) struct KnownPairing<'a> {
 
 /// Maps input objects to the stored objects they update.
 #[derive(Debug, Default)]
-pub(crate) struct StoredObjects<'a> {
+pub struct StoredObjects<'a> {
     by_new_object: HashMap<ObjectId<'a>, &'a DecodedObject<'a>>,
     /// The objects that could update any of several stored objects.
     pub ambiguous: Vec<AmbiguousGroup<'a>>,
@@ -318,7 +327,7 @@ impl<'a> StoredObjects<'a> {
     /// object of a kind, those match even if their names differ. In directories, that is an
     /// addition and a removal.
     #[must_use]
-    pub(crate) fn new(landscape: &'a Landscape<'a>, stored: &'a Landscape<'a>) -> Self {
+    pub fn new(landscape: &'a Landscape<'a>, stored: &'a Landscape<'a>) -> Self {
         if stored.items.is_empty() {
             return Self::default();
         }
@@ -342,7 +351,7 @@ impl<'a> StoredObjects<'a> {
 
     /// Uses a precomputed pairing.
     #[must_use]
-    pub(crate) fn known(
+    pub fn known(
         landscape: &'a Landscape<'a>,
         stored: &'a Landscape<'a>,
         known: &KnownPairing<'_>,
@@ -361,14 +370,15 @@ impl<'a> StoredObjects<'a> {
 
     /// The stored object that `item` updates.
     #[must_use]
-    pub(crate) fn of(&self, item: &DecodedObject<'_>) -> Option<&'a DecodedObject<'a>> {
+    pub fn of(&self, item: &DecodedObject<'_>) -> Option<&'a DecodedObject<'a>> {
         self.by_new_object.get(&item.object_id()).copied()
     }
 }
 
 impl Landscape<'_> {
     /// Retains only the objects with the given IDs.
-    pub(crate) fn keep_only(&mut self, known: &BTreeSet<ObjectId<'_>>) {
+    #[doc(hidden)]
+    pub fn keep_only(&mut self, known: &BTreeSet<ObjectId<'_>>) {
         self.retain(|_, item| known.contains(&item.object_id()));
     }
 }

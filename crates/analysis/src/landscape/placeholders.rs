@@ -1,15 +1,16 @@
 //! The placeholders in an object, and the values that no replacement can make valid.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cron::CronExpression;
-use crate::base::model::name;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::source::{Place, Source, Span};
-use crate::base::text::Substitution;
-use crate::base::yaml::{NodeId, NodeValue, Tree, find_placeholders, replace_placeholders};
+use cpcap_base::model::cron::CronExpression;
+use cpcap_base::model::name;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::source::{Place, Source, Span};
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree, find_placeholders, replace_placeholders};
+
+use crate::landscape::DecodedObject;
 
 /// How to get the values behind placeholders checked.
-pub(crate) const PLACEHOLDER_HELP: &str =
+pub const PLACEHOLDER_HELP: &str =
     "give each placeholder a value in the `variables` of a landscape in .cpcap.yaml";
 /// Stands for a placeholder while the text around it is tested.
 const HOLE: &str = "\0";
@@ -17,7 +18,7 @@ const CRON_FIELDS: usize = 5;
 
 /// A value that has a placeholder.
 #[derive(Clone, Debug)]
-pub(crate) struct PlaceholderValue<'t> {
+pub struct PlaceholderValue<'t> {
     pub path: FieldPath,
     pub text: &'t str,
     /// The whole value.
@@ -29,14 +30,16 @@ pub(crate) struct PlaceholderValue<'t> {
 impl<'t> DecodedObject<'t> {
     /// The values with variables, template expressions or markers, whether or not anything replaces
     /// them.
-    pub(crate) fn list_placeholder_syntax(&self) -> Vec<PlaceholderValue<'t>> {
+    #[doc(hidden)]
+    pub fn list_placeholder_syntax(&self) -> Vec<PlaceholderValue<'t>> {
         let mut values = Vec::new();
         self.collect_placeholders(self.object.node, &Path::ROOT, &mut values);
         values
     }
 
     /// The values that are unknown because of a variable, a template expression or a marker.
-    pub(crate) fn list_placeholders(&self) -> Vec<PlaceholderValue<'t>> {
+    #[doc(hidden)]
+    pub fn list_placeholders(&self) -> Vec<PlaceholderValue<'t>> {
         if self.unread.is_empty() {
             return Vec::new();
         }
@@ -48,7 +51,8 @@ impl<'t> DecodedObject<'t> {
     }
 
     /// Whether some values are unknown, and all of them because of placeholders.
-    pub(crate) fn lacks_only_placeholders(&self) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_only_placeholders(&self) -> bool {
         !self.unread.is_empty()
             && self.document.readable()
             && self.list_placeholders().len() == self.unread.values().count()
@@ -88,7 +92,7 @@ impl<'t> DecodedObject<'t> {
 }
 
 /// Whether a part of a source has a placeholder for which `variables` can supply a value.
-pub(crate) fn has_placeholder(source: &Source, span: Span) -> bool {
+pub fn has_placeholder(source: &Source, span: Span) -> bool {
     find_placeholders(source.slice(span), source.substitution)
         .into_iter()
         .any(|placeholder| is_replaceable(placeholder.level, source))

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
-use crate::base::model::path::{FieldPath, Path, PathStep};
-use crate::base::model::shape::ShapeProblem;
-use crate::gardener::merge::{DroppedVersions, version_list};
+use cpcap_base::model::path::{FieldPath, Path, PathStep};
+use cpcap_base::model::shape::ShapeProblem;
+use cpcap_gardener::merge::{DroppedVersions, version_list};
 
 /// A set of field paths, relative to the object's root.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,31 +26,29 @@ impl RejectedFields {
     }
 
     /// Whether the set is empty.
-    #[must_use]
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Returns a copy with additional paths.
     #[must_use]
-    pub(crate) fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
+    pub fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
         Self(self.0.iter().cloned().chain(paths).collect())
     }
 
     /// Whether exactly this field is rejected. If so, it is present but unreadable.
     #[must_use]
-    pub(crate) fn has(&self, path: &Path<'_>) -> bool {
+    pub fn has(&self, path: &Path<'_>) -> bool {
         !self.0.is_empty() && self.0.contains(&FieldPath::from(path))
     }
 
     /// Whether this field or a descendant is rejected.
     #[must_use]
-    pub(crate) fn touches(&self, path: &Path<'_>) -> bool {
+    pub fn touches(&self, path: &Path<'_>) -> bool {
         !self.0.is_empty() && self.has_below(FieldPath::from(path).steps())
     }
 
     /// Whether the field at `steps` or a descendant is rejected.
-    #[must_use]
     pub(crate) fn has_below(&self, steps: &[PathStep]) -> bool {
         let from_here = (Bound::Included(steps), Bound::Unbounded);
         let mut from_here = self.0.range::<[PathStep], _>(from_here);
@@ -59,13 +57,13 @@ impl RejectedFields {
 
     /// Whether the field at `steps` or an ancestor is rejected.
     #[must_use]
-    pub(crate) fn covers(&self, steps: &[PathStep]) -> bool {
+    pub fn covers(&self, steps: &[PathStep]) -> bool {
         !self.0.is_empty() && (1..=steps.len()).any(|count| self.0.contains(&steps[..count]))
     }
 
     /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
-    pub(crate) fn without(&self, dropped: &DroppedVersions) -> Self {
+    pub fn without(&self, dropped: &DroppedVersions) -> Self {
         let mut removed: BTreeMap<FieldPath, Vec<usize>> = BTreeMap::new();
         for (image, index) in dropped.positions() {
             removed.entry(version_list(image)).or_default().push(index);
@@ -91,8 +89,9 @@ fn reindex_path(path: &FieldPath, removed: &BTreeMap<FieldPath, Vec<usize>>) -> 
 
 #[cfg(test)]
 mod tests {
+    use crate::landscape::printed_paths::parse_printed_path;
+
     use super::*;
-    use crate::base::model::path::parse_printed_path;
 
     fn rejected(fields: &[&str]) -> RejectedFields {
         RejectedFields(fields.iter().map(|field| parse_printed_path(field)).collect())

@@ -1,14 +1,13 @@
 //! Narrows a landscape to the Shoots that the user asks about.
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::model::object::ObjectKind;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscape::{DecodedObject, Landscape};
 
 impl<'t> Landscape<'t> {
     /// Removes the Shoots that `is_selected` rejects. Profiles stay.
-    pub(crate) fn retain_shoots(
-        &mut self,
-        mut is_selected: impl FnMut(&DecodedObject<'t>) -> bool,
-    ) {
+    #[doc(hidden)]
+    pub fn retain_shoots(&mut self, mut is_selected: impl FnMut(&DecodedObject<'t>) -> bool) {
         for objects in [&mut self.items, &mut self.superseded] {
             objects.retain(|item| item.object.kind != ObjectKind::Shoot || is_selected(item));
         }

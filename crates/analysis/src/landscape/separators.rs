@@ -1,12 +1,12 @@
 //! Detects a missing `---` between manifests: `apiVersion` and `kind` are repeated, or another
 //! manifest follows the point where parsing stopped.
 
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, ProblemKind, YamlDocument};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeKind, ProblemKind, YamlDocument};
 
 /// A missing separator that makes kubectl read only one of two manifests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct MissingSeparator {
+pub struct MissingSeparator {
     /// The first key of the second manifest.
     pub key: Span,
     /// Whether the second manifest is ignored. Otherwise it overwrites the first.
@@ -69,7 +69,7 @@ fn find_column(text: &str, offset: usize) -> usize {
 
 /// A manifest that starts in the middle of a document.
 #[derive(Debug)]
-pub(crate) struct UnseparatedManifest {
+pub struct UnseparatedManifest {
     /// Where a separator belongs: the start of its first line.
     pub start: usize,
     /// The first key of the manifest.
@@ -81,10 +81,7 @@ pub(crate) struct UnseparatedManifest {
 }
 
 /// The manifests in a document after the first one.
-pub(crate) fn unseparated_manifests(
-    document: &YamlDocument<'_>,
-    text: &str,
-) -> Vec<UnseparatedManifest> {
+pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<UnseparatedManifest> {
     // Repeated keys are always recorded as problems.
     if document.problems.is_empty() {
         return Vec::new();

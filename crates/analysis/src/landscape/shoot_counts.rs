@@ -3,20 +3,20 @@
 use std::collections::HashSet;
 use std::fmt;
 
+use cpcap_base::deployment::ExportSummary;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::fleet::describe_namespaces;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::deployment::ExportSummary;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
+use crate::landscape::fleet::describe_namespaces;
+use crate::landscape::{DecodedObject, Landscape};
 
 /// The Shoots that were considered.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Coverage")]
-pub(crate) struct ShootCounts {
+pub struct ShootCounts {
     /// The number of Shoots. One that has a manifest and is stored counts once.
     pub shoots: usize,
     /// The number of Shoots that have a manifest.
@@ -30,7 +30,7 @@ pub(crate) struct ShootCounts {
 
 impl ShootCounts {
     /// Describes a revision of the landscape of `sources` that has the given number of Shoots.
-    pub(crate) fn new(sources: &Sources, shoots: usize) -> Self {
+    pub fn new(sources: &Sources, shoots: usize) -> Self {
         let exports = sources.deployment().exports.clone();
         let stored_only = exports.iter().map(|export| export.shoots_without_manifest);
         Self {
@@ -43,7 +43,7 @@ impl ShootCounts {
 
     /// Describes the `new` revision of a change. `exports` are the stored objects that have a
     /// manifest in either revision: a Shoot that the change removes is still stored.
-    pub(crate) fn for_change(
+    pub fn for_change(
         sources: &Sources,
         new: &Landscape<'_>,
         context: &Landscape<'_>,
@@ -68,7 +68,7 @@ impl ShootCounts {
     }
 
     /// Says which Gardener version was used, if the garden supplied it.
-    pub(crate) fn describe_version(&self) -> Option<String> {
+    pub fn describe_version(&self) -> Option<String> {
         let version = self.published_version.as_ref()?;
         Some(format!("Gardener {version}, according to gardener-info"))
     }

@@ -1,7 +1,8 @@
 //! Orders stored objects by name, so that it does not matter how an export is split across files.
 
+use cpcap_base::sort::{StableSort as _, apply_order};
+
 use super::{DecodedObject, Landscape};
-use crate::base::sort::{StableSort as _, apply_order};
 
 impl Landscape<'_> {
     /// Sorts the stored objects of each kind among themselves. Manifests keep their positions.

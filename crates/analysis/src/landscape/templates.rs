@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::object::{self, DocumentContent};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{Source, Span};
-use crate::base::text::Substitution;
-use crate::base::yaml::{self, YamlDocument};
+use cpcap_base::model::object::{self, DocumentContent};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{Source, Span};
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml::{self, YamlDocument};
 
 /// The template syntax found in a file.
 #[derive(Clone, Copy, Debug)]

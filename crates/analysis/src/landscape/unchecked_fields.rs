@@ -1,13 +1,14 @@
 //! The unknown fields of an object that its garden has, or may have. They are no decoding problems,
 //! and cpcap does not check their values.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::config::Preview;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Source;
-use crate::gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
-use crate::gardener::unknown_fields::find_unknown_fields;
+use cpcap_base::config::Preview;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Source;
+use cpcap_gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
+use cpcap_gardener::unknown_fields::find_unknown_fields;
+
+use crate::landscape::DecodedObject;
 
 pub(super) fn build_classifier<'t>(
     source: &'t Source,
@@ -18,12 +19,14 @@ pub(super) fn build_classifier<'t>(
 }
 
 impl<'t> DecodedObject<'t> {
-    pub(crate) fn field_classifier(&self) -> FieldClassifier<'t> {
+    #[doc(hidden)]
+    pub fn field_classifier(&self) -> FieldClassifier<'t> {
         build_classifier(self.source, self.object.kind, self.cursor())
     }
 
     /// Lists the unknown fields that are not rejected, including those in extension configurations.
-    pub(crate) fn unchecked_fields(&self, preview: Preview) -> Vec<(UnknownField, FieldSupport)> {
+    #[doc(hidden)]
+    pub fn unchecked_fields(&self, preview: Preview) -> Vec<(UnknownField, FieldSupport)> {
         let classifier = self.field_classifier();
         if classifier.evidence.is_empty() && !classifier.release.is_newer_than_snapshots() {
             return Vec::new();

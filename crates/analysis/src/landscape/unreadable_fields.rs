@@ -3,13 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::placeholders::is_always_invalid;
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, Path, PathStep};
-use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
-use crate::gardener::merge::DroppedVersions;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, Path, PathStep};
+use cpcap_base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
+use cpcap_base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
+use cpcap_gardener::merge::DroppedVersions;
+
+use crate::landscape::placeholders::is_always_invalid;
+use crate::landscape::rejected_fields::RejectedFields;
 
 /// The unreadable fields of an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,7 +23,7 @@ pub struct UnreadableFields {
 }
 
 /// Marks a whole object as unreadable.
-pub(crate) static ALL_UNREADABLE: UnreadableFields =
+pub static ALL_UNREADABLE: UnreadableFields =
     UnreadableFields { values: RejectedFields::NOTHING, open: BTreeSet::new(), incomplete: true };
 
 impl UnreadableFields {
@@ -64,13 +65,11 @@ impl UnreadableFields {
     }
 
     /// Returns a copy with additional unreadable fields.
-    #[must_use]
     pub(crate) fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
         Self { values: self.values.and(paths), ..self.clone() }
     }
 
     /// Returns a copy that includes further decoding problems, such as those in `providerConfig`.
-    #[must_use]
     pub(crate) fn with(&self, problems: &[ShapeProblem]) -> Self {
         self.and(
             problems
@@ -82,24 +81,24 @@ impl UnreadableFields {
 
     /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
-    pub(crate) fn without(&self, dropped: &DroppedVersions) -> Self {
+    pub fn without(&self, dropped: &DroppedVersions) -> Self {
         Self { values: self.values.without(dropped), ..self.clone() }
     }
 
     /// The values that could not be read.
-    pub(crate) fn values(&self) -> impl Iterator<Item = &FieldPath> {
+    pub fn values(&self) -> impl Iterator<Item = &FieldPath> {
         self.values.paths()
     }
 
     /// Whether everything could be read.
     #[must_use]
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         !self.incomplete && self.values.is_empty()
     }
 
     /// Whether everything except labels, annotations and the metadata of SOPS is readable.
     #[must_use]
-    pub(crate) fn is_settled(&self) -> bool {
+    pub fn is_settled(&self) -> bool {
         let is_annotation = |path: &FieldPath| {
             ["annotations", "labels"]
                 .into_iter()
@@ -109,13 +108,13 @@ impl UnreadableFields {
     }
 
     /// Whether every unreadable value is at a path that satisfies `predicate`.
-    pub(crate) fn hides_only(&self, predicate: impl Fn(&FieldPath) -> bool) -> bool {
+    pub fn hides_only(&self, predicate: impl Fn(&FieldPath) -> bool) -> bool {
         !self.incomplete && self.values().all(predicate)
     }
 
     /// Whether the list of worker pools or a pool name is unreadable.
     #[must_use]
-    pub(crate) fn hides_pools(&self) -> bool {
+    pub fn hides_pools(&self) -> bool {
         let names = |path: &FieldPath| {
             let below = path.after(["spec", "provider", "workers"]);
             below.is_some_and(|below| match below {
@@ -129,26 +128,26 @@ impl UnreadableFields {
 
     /// Whether parsing stopped inside the object.
     #[must_use]
-    pub(crate) fn is_incomplete(&self) -> bool {
+    pub fn is_incomplete(&self) -> bool {
         self.incomplete
     }
 
     /// Whether this field, an ancestor or a descendant is unreadable.
     #[must_use]
-    pub(crate) fn hides(&self, path: &FieldPath) -> bool {
+    pub fn hides(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
         self.values.covers(steps) || self.values.has_below(steps) || self.open.contains(path)
     }
 
     /// Whether this field or an ancestor is unreadable.
     #[must_use]
-    pub(crate) fn covers(&self, path: &FieldPath) -> bool {
+    pub fn covers(&self, path: &FieldPath) -> bool {
         self.incomplete || self.values.covers(path.steps())
     }
 
     /// Whether a list entry along the path has an unreadable `name` or `version`.
     #[must_use]
-    pub(crate) fn hides_name_of(&self, path: &FieldPath) -> bool {
+    pub fn hides_name_of(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
         // Filter first, so that paths are only built for the few affected entries.
         let is_unread = |index: &usize| {
@@ -166,14 +165,13 @@ impl UnreadableFields {
     }
 
     /// The first of `paths` that is at least partly unreadable.
-    #[must_use]
     pub(crate) fn first(&self, mut paths: impl Iterator<Item = FieldPath>) -> Option<FieldPath> {
         if self.is_empty() { None } else { paths.find(|path| self.incomplete || self.hides(path)) }
     }
 
     /// Whether any of `paths` is at least partly unreadable.
     #[must_use]
-    pub(crate) fn hides_any(&self, paths: impl IntoIterator<Item = FieldPath>) -> bool {
+    pub fn hides_any(&self, paths: impl IntoIterator<Item = FieldPath>) -> bool {
         self.first(paths.into_iter()).is_some()
     }
 }
@@ -261,16 +259,17 @@ impl UnreadableFieldFinder<'_> {
 
 #[cfg(test)]
 mod tests {
+    use crate::landscape::printed_paths::parse_printed_path;
+
     use super::*;
-    use crate::base::model::path::parse_printed_path;
 
     fn unread(text: &str) -> UnreadableFields {
-        let documents = crate::base::yaml::read(text);
+        let documents = cpcap_base::yaml::read(text);
         UnreadableFields::new(
             &documents[0],
             documents[0].tree.root().unwrap(),
             &[],
-            crate::base::yaml::template(text).is_some(),
+            cpcap_base::yaml::template(text).is_some(),
         )
     }
 

@@ -1,14 +1,14 @@
 //! Reads one record in the JSON of a cloud's CLI.
 
+use cpcap_base::hardware_words::{
+    ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, PROCESSOR, STORAGE, TPM,
+};
+use cpcap_base::machine_catalog::{MachineCatalog, MachineFacts};
+use cpcap_base::model::schema::extensions::{aws, azure, gcp, openstack};
+use cpcap_gardener::provider::machine_names::MachineName;
 use serde_json::Value;
 
 use super::{parse_flag, round_number};
-use crate::base::hardware_words::{
-    ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, PROCESSOR, STORAGE, TPM,
-};
-use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
-use crate::base::model::schema::extensions::{aws, azure, gcp, openstack};
-use crate::gardener::provider::machine_names::MachineName;
 
 /// The keys of a record that are read, in lowercase.
 pub(super) const FIELDS: [&str; 20] = [

@@ -1,11 +1,12 @@
 //! Interprets the headings and the cells of a catalog in CSV.
 
+use cpcap_base::hardware_words::{ACCELERATION, FEATURES, PROCESSOR};
+use cpcap_base::machine_catalog::MachineFacts;
+use cpcap_base::spreadsheet::numbers::Measurement;
+use cpcap_gardener::hardware::Size;
+use cpcap_gardener::provider::azure::ACCELERATED;
+
 use super::{parse_flag, round_number};
-use crate::base::hardware_words::{ACCELERATION, FEATURES, PROCESSOR};
-use crate::base::machine_catalog::MachineFacts;
-use crate::base::spreadsheet::numbers::Measurement;
-use crate::gardener::hardware::Size;
-use crate::gardener::provider::azure::ACCELERATED;
 
 const MIB: f64 = 1.0;
 const GIB: f64 = 1024.0;

@@ -3,48 +3,44 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use cpcap_base::config::RuleSelection;
+use cpcap_base::hardware_words::ACCELERATION;
+use cpcap_base::machine_catalog::MachineCatalog;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::hardware::{Authority, HardwareIndex, Size};
+
 use super::ignored_facts::IgnoredFacts;
 use super::unused::{CapabilityUsage, CatalogProblem};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{join_truncated, pluralize};
-use crate::base::config::RuleSelection;
-use crate::base::hardware_words::ACCELERATION;
-use crate::base::machine_catalog::MachineCatalog;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::hardware::{Authority, HardwareIndex, Size};
+use crate::Snapshot;
+use crate::landscape::DecodedObject;
+use crate::messages::{join_truncated, pluralize};
 
 const MAX_PROFILES: usize = 3;
 
 /// A profile is not verified if one of these fields is partly unreadable.
-pub(crate) const VERIFIED_FIELDS: &[&str] =
+pub const VERIFIED_FIELDS: &[&str] =
     &["spec.type", "spec.parent", "spec.machineCapabilities", "spec.machineTypes"];
 
 /// Collects the coverage of all landscapes, from the snapshots that a command builds for its own work.
 #[derive(Debug, Default)]
-pub(crate) struct CoverageRecorder(Mutex<CatalogCoverage>);
+pub struct CoverageRecorder(Mutex<CatalogCoverage>);
 
 impl CoverageRecorder {
     /// Call it once for each landscape. `rule` is the one that does the verification.
-    pub(crate) fn record(
-        &self,
-        snapshot: &Snapshot<'_>,
-        selection: &RuleSelection,
-        rule: &'static str,
-    ) {
+    pub fn record(&self, snapshot: &Snapshot<'_>, selection: &RuleSelection, rule: &'static str) {
         let mut coverage = self.coverage();
         coverage.rule = rule;
         coverage.add_profiles(snapshot, selection);
     }
 
-    pub(crate) fn coverage(&self) -> MutexGuard<'_, CatalogCoverage> {
+    pub fn coverage(&self) -> MutexGuard<'_, CatalogCoverage> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct CatalogCoverage {
+pub struct CatalogCoverage {
     /// The number of landscapes that were recorded.
     pub landscapes: usize,
     pub usage: CapabilityUsage,
@@ -73,7 +69,7 @@ pub(crate) struct CatalogCoverage {
 }
 
 /// Returns the CloudProfile that defines the capabilities of a profile, and the facts about its types.
-pub(crate) fn index_hardware<'a>(
+pub fn index_hardware<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
 ) -> Option<(&'a CloudProfile<'a>, HardwareIndex<'a>)> {
@@ -196,7 +192,7 @@ impl CatalogCoverage {
 
     /// Lists the ignored parts of a catalog that describes a profile. Unless the run `is_complete`,
     /// another profile may use a column.
-    pub(crate) fn list_problems(
+    pub fn list_problems(
         &self,
         catalog: &MachineCatalog,
         is_complete: bool,
@@ -213,7 +209,7 @@ impl CatalogCoverage {
     }
 
     /// Says why a catalog that describes no profile was not used for one that shares names with it.
-    pub(crate) fn describe_coincidence(&self, catalog: &str) -> Option<CatalogProblem> {
+    pub fn describe_coincidence(&self, catalog: &str) -> Option<CatalogProblem> {
         let (file, profile) = self.coincidences.iter().find(|(name, _)| name == catalog)?;
         let message = format!(
             "the file is ignored, because it seems to list another cloud than that of the profile \
@@ -223,7 +219,7 @@ impl CatalogCoverage {
     }
 
     /// Returns `None` if the input has no machine types.
-    pub(crate) fn describe(&self) -> Option<String> {
+    pub fn describe(&self) -> Option<String> {
         let total = self.verified + self.unverified;
         let gaps = self.gaps.iter().map(|(name, count)| {
             if *count == self.verified {

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::machine_catalog::MachineCatalog;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::shared_list::SharedList;
+use cpcap_gardener::hardware::{ColumnSubject, HardwareIndex, IgnoredColumn, Size, SizeEvidence};
+
 use super::unused::{CatalogProblem, MAX_PROBLEMS_PER_COLUMN};
-use crate::analysis::messages::quoted;
-use crate::base::machine_catalog::MachineCatalog;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::shared_list::SharedList;
-use crate::gardener::hardware::{ColumnSubject, HardwareIndex, IgnoredColumn, Size, SizeEvidence};
+use crate::messages::quoted;
 
 #[derive(Clone, Debug)]
 struct IgnoredFact {

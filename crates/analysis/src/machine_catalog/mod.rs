@@ -2,18 +2,19 @@
 
 mod clouds;
 mod columns;
-pub(crate) mod coverage;
+pub mod coverage;
 mod ignored_facts;
 mod json;
 mod rows;
-pub(crate) mod unused;
+pub mod unused;
 
 use std::cell::Cell;
 use std::io::{self, BufRead, BufReader, Read};
 
-use crate::analysis::landscape::export::decode::decode;
-use crate::base::encoding::decode_table;
-use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
+use cpcap_base::encoding::decode_table;
+use cpcap_base::machine_catalog::{MachineCatalog, MachineFacts};
+
+use crate::landscape::export::decode::decode;
 
 const MAX_BYTES: usize = 1 << 30;
 const MAX_RECORD_BYTES: usize = 1 << 20;
@@ -24,7 +25,7 @@ const FORMATS: &str = "expected the JSON of `aws ec2 describe-instance-types`, `
     `gcloud compute machine-types list` or `openstack flavor list`, or CSV with a `name` column";
 
 /// Reads JSON or CSV, which may be compressed with gzip or encoded as UTF-16.
-pub(crate) fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCatalog> {
+pub fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCatalog> {
     let record_bytes = Cell::new(0);
     let mut input = BufReader::new(decode(input).map_err(io::Error::other)?);
     let head = input.fill_buf()?;

@@ -2,17 +2,18 @@
 
 use std::io;
 
+use cpcap_base::machine_catalog::{
+    CapabilityColumn, ColumnValue, FieldColumn, MachineCatalog, MachineFacts,
+};
+use cpcap_base::model::schema::extensions::{azure, gcp, openstack};
+use cpcap_base::secrets::mask_cell;
+use cpcap_base::spreadsheet::{Row, RowError, Spreadsheet};
+use cpcap_gardener::provider::machine_names::MachineName;
+
 use super::clouds::limit_to_usable_cpus;
 use super::columns::{Column, normalize_heading};
 use super::{Collector, FORMATS};
-use crate::analysis::messages::quoted;
-use crate::base::machine_catalog::{
-    CapabilityColumn, ColumnValue, FieldColumn, MachineCatalog, MachineFacts,
-};
-use crate::base::model::schema::extensions::{azure, gcp, openstack};
-use crate::base::secrets::mask_cell;
-use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
-use crate::gardener::provider::machine_names::MachineName;
+use crate::messages::quoted;
 
 /// Every cell of an unknown column is kept, so the limit is lower than for JSON.
 pub(super) const MAX_BYTES: usize = 16 << 20;

@@ -3,14 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::messages::{closest_match, pluralize, quoted, suggest_alternatives};
-use crate::base::config::file::{ConfigProblem, ConfiguredMapping};
-use crate::base::hardware_words::FEATURES;
-use crate::base::machine_catalog::{CapabilityColumn, MachineCatalog};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::hardware::{
+use cpcap_base::config::file::{ConfigProblem, ConfiguredMapping};
+use cpcap_base::hardware_words::FEATURES;
+use cpcap_base::machine_catalog::{CapabilityColumn, MachineCatalog};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_gardener::hardware::{
     HardwareIndex, ListedValue, Size, has_mostly_unknown_cells, read_listed_value,
 };
+
+use crate::messages::{closest_match, pluralize, quoted, suggest_alternatives};
 
 /// The other columns of `gcloud compute machine-types list` and `openstack flavor list`, and one of Azure.
 const CLI_COLUMNS: [&str; 21] = [
@@ -41,7 +42,7 @@ pub(super) const MAX_PROBLEMS_PER_COLUMN: usize = 10;
 
 /// A part of a catalog that is ignored.
 #[derive(Clone, Debug)]
-pub(crate) struct CatalogProblem {
+pub struct CatalogProblem {
     pub file: String,
     pub line: u64,
     pub message: String,
@@ -49,7 +50,7 @@ pub(crate) struct CatalogProblem {
 
 /// The capabilities that the profiles define, and what they read from the catalogs.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct CapabilityUsage {
+pub struct CapabilityUsage {
     definitions: BTreeMap<String, BTreeSet<String>>,
     /// The values that capabilities stand for, by the names of a catalog and of its feature.
     meanings: BTreeMap<(String, String), BTreeSet<String>>,
@@ -112,7 +113,7 @@ impl CapabilityUsage {
     }
 
     /// Unless the run `is_complete`, another profile may use a key, so only typos are reported.
-    pub(crate) fn check_setting(
+    pub fn check_setting(
         &self,
         setting: &ConfiguredMapping,
         is_complete: bool,

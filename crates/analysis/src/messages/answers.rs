@@ -1,18 +1,19 @@
 //! Words the answers of the flavor map. No command has a reason of its own.
 
+use cpcap_gardener::capability::worker::Requirement;
+use cpcap_gardener::flavor_map::{Answer, HardwareConflict, Mismatch, MissingImage, Tie};
+use cpcap_gardener::hardware::{Authority, ImageConflict, ImageEvidence, ImageFact, Property};
+use cpcap_gardener::matching::Incompatibility;
+
 use super::artifacts::{describe_consequence, describe_decode_failure, describe_lookup_failure};
 use super::flavors::describe_incompatibility;
 use super::{join_with_and, pluralize};
-use crate::gardener::capability::worker::Requirement;
-use crate::gardener::flavor_map::{Answer, HardwareConflict, Mismatch, MissingImage, Tie};
-use crate::gardener::hardware::{Authority, ImageConflict, ImageEvidence, ImageFact, Property};
-use crate::gardener::matching::Incompatibility;
 
 /// Follows the name of a replacement whose suffix names other hardware than the requested version.
-pub(crate) const OTHER_VARIANT: &str = "a different variant, built for other hardware";
+pub const OTHER_VARIANT: &str = "a different variant, built for other hardware";
 
 /// Returns the reason for an answer, as a clause that names neither the machine type nor the version.
-pub(crate) fn describe_answer(answer: &Answer<'_>) -> String {
+pub fn describe_answer(answer: &Answer<'_>) -> String {
     match answer {
         Answer::Runs => "compatible".to_owned(),
         Answer::Doubtful(conflict) => format!("does not boot: {}", describe_conflict(conflict)),
@@ -31,7 +32,7 @@ pub(crate) fn describe_answer(answer: &Answer<'_>) -> String {
 }
 
 /// Returns the kind of an answer, for a heading.
-pub(crate) fn summarize_answer(answer: &Answer<'_>) -> String {
+pub fn summarize_answer(answer: &Answer<'_>) -> String {
     match answer {
         Answer::Runs => "compatible".to_owned(),
         Answer::Doubtful(_) => "compatible, but does not boot".to_owned(),
@@ -50,7 +51,7 @@ pub(crate) fn summarize_answer(answer: &Answer<'_>) -> String {
 }
 
 /// Returns the hardware's side of a conflict, as the predicate of a sentence about the machine type.
-pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
+pub fn describe_limit(conflict: &HardwareConflict) -> String {
     match conflict {
         HardwareConflict::Image(conflict) => {
             let fact = &conflict.machine;
@@ -67,7 +68,7 @@ pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
 }
 
 /// Returns why a pair does not boot.
-pub(crate) fn describe_conflict(conflict: &HardwareConflict) -> String {
+pub fn describe_conflict(conflict: &HardwareConflict) -> String {
     let (authority, other_side) = match conflict {
         HardwareConflict::Image(conflict) => (conflict.machine.authority, describe_image(conflict)),
         HardwareConflict::PremiumDisk { volume_type, is_data_volume } => {
@@ -96,7 +97,7 @@ pub(crate) fn describe_conflict(conflict: &HardwareConflict) -> String {
 }
 
 /// Returns `generation 2` or `boot mode uefi`.
-pub(crate) fn describe_values(property: &Property, values: &[String]) -> String {
+pub fn describe_values(property: &Property, values: &[String]) -> String {
     let values = values.join(" or ");
     match property {
         Property::Architecture => values,
@@ -139,7 +140,7 @@ fn describe_image_fact(fact: &ImageFact) -> String {
 }
 
 /// Returns `gardener-bootType secure, which the worker pool requires`.
-pub(crate) fn describe_requirements(unmet: &[Requirement]) -> String {
+pub fn describe_requirements(unmet: &[Requirement]) -> String {
     let values: Vec<String> = unmet.iter().map(|(name, value)| format!("{name} {value}")).collect();
     format!("{}, which the worker pool requires", join_with_and(&values))
 }

@@ -1,17 +1,18 @@
 //! Describes provider images (such as AMIs) and why a lookup failed.
 
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, IMAGE_REFERENCE_FIELDS};
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::near;
-use crate::base::sanitize::escape_name as clean;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::provider::lookup::{AbsentEntry, Artifact, MissingArtifact, NoArtifact};
-use crate::gardener::provider::part::Undecodable;
-use crate::gardener::provider::{self, Provider};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::spelling::near;
+use cpcap_base::sanitize::escape_name as clean;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::provider::lookup::{AbsentEntry, Artifact, MissingArtifact, NoArtifact};
+use cpcap_gardener::provider::part::Undecodable;
+use cpcap_gardener::provider::{self, Provider};
+
+use crate::resolution::effective_profile::{EffectiveProfile, IMAGE_REFERENCE_FIELDS};
 
 /// Explains why no provider image was found, as a clause.
 #[must_use]
-pub(crate) fn describe_lookup_failure(reason: &NoArtifact) -> String {
+pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
     match reason {
         NoArtifact::UnknownMachineType => "the profile has no such machine type".to_owned(),
         NoArtifact::Absent(AbsentEntry::Image) => {
@@ -58,14 +59,14 @@ pub(crate) fn describe_lookup_failure(reason: &NoArtifact) -> String {
 }
 
 #[must_use]
-pub(crate) fn describe_unlisted(subject: &str) -> String {
+pub fn describe_unlisted(subject: &str) -> String {
     format!("`providerConfig` lists no provider image for {subject}")
 }
 
 /// Formats an image reference with its field names, such as `urn a:b:c:1`. Also used as a JSON
 /// value.
 #[must_use]
-pub(crate) fn format_reference(artifact: &Artifact<'_>) -> String {
+pub fn format_reference(artifact: &Artifact<'_>) -> String {
     let named: Vec<(&str, &str)> = artifact.names().collect();
     match &named[..] {
         [] => "an artifact without a name".to_owned(),
@@ -75,14 +76,14 @@ pub(crate) fn format_reference(artifact: &Artifact<'_>) -> String {
 }
 
 /// Formats the fields that identify a provider image: `image gardenlinux, id 42`.
-pub(crate) fn format_fields(fields: &[(&str, &str)]) -> String {
+pub fn format_fields(fields: &[(&str, &str)]) -> String {
     let fields = fields.iter().map(|(field, value)| format!("{field} {value}"));
     fields.collect::<Vec<_>>().join(", ")
 }
 
 /// The consequence of a missing provider image. `webhook` is the provider whose extension rejects
 /// such Shoots, if any.
-pub(crate) fn describe_consequence(webhook: Option<&str>) -> String {
+pub fn describe_consequence(webhook: Option<&str>) -> String {
     webhook.map_or_else(
         || "machine creation fails".to_owned(),
         |provider| format!("the provider-{provider} webhook rejects such Shoots"),
@@ -91,7 +92,7 @@ pub(crate) fn describe_consequence(webhook: Option<&str>) -> String {
 
 /// A table cell with the provider image or the reason why it is missing. Empty if no lookup was
 /// made.
-pub(crate) fn provider_image_cell(lookup: Option<&Result<String, MissingArtifact>>) -> String {
+pub fn provider_image_cell(lookup: Option<&Result<String, MissingArtifact>>) -> String {
     match lookup {
         None => String::new(),
         Some(Ok(name)) => clean(name).into_owned(),
@@ -100,7 +101,7 @@ pub(crate) fn provider_image_cell(lookup: Option<&Result<String, MissingArtifact
 }
 
 /// A CSV field with the index of the selected flavor, or `tie` if the selection is ambiguous.
-pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
+pub fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
     match selected {
         None | Some(SelectionOutcome::Nothing) => String::new(),
         Some(SelectionOutcome::One(index)) => index.to_string(),
@@ -110,7 +111,7 @@ pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
 
 /// Explains why the provider images of a profile cannot be determined, if that is the case.
 #[must_use]
-pub(crate) fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<String> {
+pub fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<String> {
     if let Some(path) = unreadable_lookup_field(profile) {
         return Some(format!("cpcap could not read {path}, so the provider images are unknown"));
     }
@@ -126,7 +127,7 @@ pub(crate) fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Opt
 /// Returns the unreadable field that prevents provider image lookups, unless they would be
 /// impossible anyway.
 #[must_use]
-pub(crate) fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPath> {
+pub fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPath> {
     let supports_lookup = match &profile.artifacts {
         Some(artifacts) => artifacts.provider.lookup.is_known(),
         None => profile.profile.provider_type.is_empty(),
@@ -140,7 +141,7 @@ pub(crate) fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<
 
 /// Explains why provider images cannot be looked up for this provider type.
 #[must_use]
-pub(crate) fn describe_unknown_provider(provider_type: &str) -> String {
+pub fn describe_unknown_provider(provider_type: &str) -> String {
     if provider::find(provider_type).is_some() {
         return "--provider-rules is off, so its `providerConfig` is not read".to_owned();
     }
@@ -163,7 +164,6 @@ pub(crate) fn describe_unknown_provider(provider_type: &str) -> String {
 }
 
 /// Explains that this provider does not keep image references in the profile.
-#[must_use]
 pub(crate) fn describe_external_images(provider: &Provider) -> String {
     format!(
         "{} profiles do not list provider images; these are defined in the cloud or in the \
@@ -173,7 +173,6 @@ pub(crate) fn describe_external_images(provider: &Provider) -> String {
 }
 
 /// Explains why `providerConfig` cannot be decoded, which makes every lookup fail.
-#[must_use]
 pub(crate) fn describe_decode_failure(reason: &Undecodable) -> String {
     match reason {
         Undecodable::Kind => {

@@ -1,14 +1,15 @@
 //! Describes how the bastion's machine type and image are selected, and why selection fails.
 
-use crate::analysis::messages::{quoted, quoted_list};
-use crate::base::model::time::Time;
-use crate::gardener::matching::{
+use cpcap_base::model::time::Time;
+use cpcap_gardener::matching::{
     BastionChoiceReason, BastionSelection, IndexedMachineType, MachineExclusion, Matcher,
     NoBastion, PairVerdict, VersionExclusion,
 };
 
+use crate::messages::{quoted, quoted_list};
+
 #[must_use]
-pub(crate) fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
+pub fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
     let name = quoted(*machine.machine_type.name);
     machine.architecture.map_or_else(
         || format!("machine type {name}"),
@@ -18,7 +19,7 @@ pub(crate) fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> Str
 
 /// Describes a selection criterion as a noun phrase.
 #[must_use]
-pub(crate) fn describe_criterion(criterion: BastionChoiceReason) -> &'static str {
+pub fn describe_criterion(criterion: BastionChoiceReason) -> &'static str {
     match criterion {
         BastionChoiceReason::Name => "the one set in `spec.bastion`",
         BastionChoiceReason::FirstUsable => "the first usable machine type",
@@ -30,7 +31,7 @@ pub(crate) fn describe_criterion(criterion: BastionChoiceReason) -> &'static str
 
 /// Describes which smaller machine types would be selected instead, as a clause.
 #[must_use]
-pub(crate) fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> String {
+pub fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> String {
     if bastion.wanted.is_empty() {
         return "no version is explicitly classified as `supported`, so a machine type with fewer \
              CPUs would be selected regardless of its architecture"
@@ -45,7 +46,7 @@ pub(crate) fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> Str
 
 /// Explains why no bastion can be created, as a clause. Returns `None` if selection succeeds.
 #[must_use]
-pub(crate) fn describe_failure(
+pub fn describe_failure(
     matcher: &Matcher<'_, '_>,
     bastion: &BastionSelection<'_>,
     now: Time,
@@ -91,7 +92,7 @@ pub(crate) fn describe_failure(
 
 /// The reason why Gardener does not choose a version for a machine type.
 #[must_use]
-pub(crate) fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
+pub fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
     match reason {
         VersionExclusion::Classified(current) => {
             format!("it is {}, not supported", quoted(current.as_str()))
@@ -108,7 +109,7 @@ pub(crate) fn describe_skipped_version(reason: VersionExclusion<'_>) -> String {
 
 /// The reason why Gardener does not choose a machine type.
 #[must_use]
-pub(crate) fn describe_skipped_machine_type(reason: MachineExclusion) -> &'static str {
+pub fn describe_skipped_machine_type(reason: MachineExclusion) -> &'static str {
     match reason {
         MachineExclusion::Unusable => "it is not usable",
         MachineExclusion::NoArchitecture => "its architecture is unknown",

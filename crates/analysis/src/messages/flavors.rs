@@ -1,15 +1,15 @@
 //! Describes the selection of a flavor, and why there is none.
 
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::image_selection::Fallback;
+use cpcap_gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
 
 /// Explains why a compatible flavor is never selected. The preferred flavors may themselves be
 /// ambiguous.
-pub(crate) const NEVER_PREFERRED: &str = "every compatible machine type prefers a different flavor";
+pub const NEVER_PREFERRED: &str = "every compatible machine type prefers a different flavor";
 
 /// Returns the distinct names of some flavors of a version. Flavors that tie usually share one.
-pub(crate) fn list_flavor_names<'m>(
+pub fn list_flavor_names<'m>(
     matcher: &'m Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
     flavors: &[usize],
@@ -24,7 +24,7 @@ pub(crate) fn list_flavor_names<'m>(
 }
 
 /// Returns `amd64 uefi`, or `amd64 uefi (ambiguous)`. Returns `None` if nothing is selected.
-pub(crate) fn name_selection(
+pub fn name_selection(
     matcher: &Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
     selection: &SelectionOutcome,
@@ -39,7 +39,7 @@ pub(crate) fn name_selection(
 }
 
 /// Says which flavor a region gets instead of the preferred one.
-pub(crate) fn describe_fallback(
+pub fn describe_fallback(
     matcher: &Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
     fallback: Fallback,
@@ -52,7 +52,7 @@ pub(crate) fn describe_fallback(
 }
 
 /// Returns a clause that names only the values that decide.
-pub(crate) fn describe_incompatibility(reason: &Incompatibility<'_>) -> String {
+pub fn describe_incompatibility(reason: &Incompatibility<'_>) -> String {
     match reason {
         Incompatibility::Architecture(None) => "the machine type has no architecture".to_owned(),
         Incompatibility::Architecture(Some(name)) => format!("the version does not support {name}"),

@@ -1,22 +1,20 @@
 //! Describes the Kubernetes versions that an image version rules out.
 
+use cpcap_base::limit::Limit;
+use cpcap_gardener::flavor_map::kubelets::KubeletRestriction;
+
 use super::{image_version, join_truncated, quoted};
-use crate::base::limit::Limit;
-use crate::gardener::flavor_map::kubelets::KubeletRestriction;
 
 const MAX_VERSIONS: usize = 4;
 
-pub(crate) const NO_KUBERNETES: &str = "not usable with any offered Kubernetes version";
+pub const NO_KUBERNETES: &str = "not usable with any offered Kubernetes version";
 
 /// Returns `gardenlinux 3.1.0, 3.0.0`.
-pub(crate) fn name_restricted_versions(
-    restriction: &KubeletRestriction<'_>,
-    expand: bool,
-) -> String {
+pub fn name_restricted_versions(restriction: &KubeletRestriction<'_>, expand: bool) -> String {
     image_version(restriction.image, &join_versions(&restriction.versions, expand))
 }
 
-pub(crate) fn describe_restriction(restriction: &KubeletRestriction<'_>, expand: bool) -> String {
+pub fn describe_restriction(restriction: &KubeletRestriction<'_>, expand: bool) -> String {
     let constraint = quoted(restriction.constraint);
     if restriction.allowed.is_empty() {
         return format!(

@@ -1,14 +1,15 @@
 //! Words what machine types lose by an edit.
 
+use cpcap_base::model::time::Time;
+use cpcap_gardener::flavor_map::losses::{Loss, LossKind};
+
 use super::answers::describe_conflict;
 use super::{format_date, image_version, join_truncated};
-use crate::base::model::time::Time;
-use crate::gardener::flavor_map::losses::{Loss, LossKind};
 
 const MAX_REGIONS: usize = 3;
 
 /// Returns ` in eu-west-1`, or nothing for all regions.
-pub(crate) fn describe_regions(regions: &[String]) -> String {
+pub fn describe_regions(regions: &[String]) -> String {
     match regions {
         [] => String::new(),
         _ => format!(" in {}", join_truncated(regions, MAX_REGIONS, MAX_REGIONS)),
@@ -16,7 +17,7 @@ pub(crate) fn describe_regions(regions: &[String]) -> String {
 }
 
 /// Returns a clause. `machine_types` names those that have the loss.
-pub(crate) fn describe_loss(loss: &Loss, machine_types: &str) -> String {
+pub fn describe_loss(loss: &Loss, machine_types: &str) -> String {
     let version = image_version(&loss.image, &loss.version);
     let users = format!("{machine_types}{}", describe_regions(&loss.regions));
     let after = |date: &Option<Time>| {
@@ -41,7 +42,7 @@ pub(crate) fn describe_loss(loss: &Loss, machine_types: &str) -> String {
     }
 }
 
-pub(crate) fn explain_loss(loss: &Loss) -> Option<String> {
+pub fn explain_loss(loss: &Loss) -> Option<String> {
     let version = image_version(&loss.image, &loss.version);
     if let Some(constraint) = &loss.unmet_constraint {
         return Some(format!(
@@ -64,7 +65,7 @@ pub(crate) fn explain_loss(loss: &Loss) -> Option<String> {
     }
 }
 
-pub(crate) fn suggest_remedy(loss: &Loss) -> &'static str {
+pub fn suggest_remedy(loss: &Loss) -> &'static str {
     if loss.unmet_constraint.is_some() {
         return "offer a Kubernetes version that meets the constraint, or an image version without it";
     }

@@ -3,13 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::sort::StableSort as _;
 use foldhash::HashMap;
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::sort::StableSort as _;
-
 /// Lists up to this length name every machine type.
-pub(crate) const MAX_UNABBREVIATED: usize = 4;
+pub const MAX_UNABBREVIATED: usize = 4;
 
 /// A list shows this many patterns.
 const MAX_PATTERNS: usize = 3;
@@ -18,10 +17,10 @@ const MAX_PATTERNS: usize = 3;
 type Pattern<'t> = (&'t str, &'t str);
 
 /// The number of a profile's machine types that match each pattern.
-pub(crate) struct MachineTypePatterns<'t>(HashMap<Pattern<'t>, usize>);
+pub struct MachineTypePatterns<'t>(HashMap<Pattern<'t>, usize>);
 
 impl<'t> MachineTypePatterns<'t> {
-    pub(crate) fn new(profile: &CloudProfile<'t>) -> Self {
+    pub fn new(profile: &CloudProfile<'t>) -> Self {
         Self::for_names(profile.machine_types.iter().map(|machine| *machine.name))
     }
 
@@ -31,7 +30,7 @@ impl<'t> MachineTypePatterns<'t> {
 
     /// Replaces `names` with patterns that match no other machine type of the profile. The patterns
     /// come first, the broadest one leading, and then the names that none of them matches.
-    pub(crate) fn abbreviate(&self, names: &[&'t str]) -> Vec<String> {
+    pub fn abbreviate(&self, names: &[&'t str]) -> Vec<String> {
         let counts = count_patterns(names.iter().copied());
         let is_whole = |pattern: &Pattern<'t>| {
             counts[pattern] > 1 && self.0.get(pattern) == Some(&counts[pattern])
@@ -53,21 +52,18 @@ impl<'t> MachineTypePatterns<'t> {
 
 /// Machine types of one or more profiles, with the patterns that abbreviate them there.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct MachineTypeList {
+pub struct MachineTypeList {
     pub names: BTreeSet<String>,
     patterns: Vec<String>,
 }
 
 impl MachineTypeList {
-    pub(crate) fn new<'t>(
-        profile: &CloudProfile<'t>,
-        names: impl IntoIterator<Item = &'t str>,
-    ) -> Self {
+    pub fn new<'t>(profile: &CloudProfile<'t>, names: impl IntoIterator<Item = &'t str>) -> Self {
         Self::among(profile.machine_types.iter().map(|machine| *machine.name), names)
     }
 
     /// `all` are the machine types of the profile.
-    pub(crate) fn among<'t>(
+    pub fn among<'t>(
         all: impl Iterator<Item = &'t str>,
         names: impl IntoIterator<Item = &'t str>,
     ) -> Self {
@@ -80,14 +76,14 @@ impl MachineTypeList {
         Self { names: names.into_iter().map(str::to_owned).collect(), patterns }
     }
 
-    pub(crate) fn merge(&mut self, other: Self) {
+    pub fn merge(&mut self, other: Self) {
         self.names.extend(other.names);
         let mut known: HashSet<String> = self.patterns.iter().cloned().collect();
         self.patterns.extend(other.patterns.into_iter().filter(|new| known.insert(new.clone())));
     }
 
     /// Returns `a, b and c` for a few names, and otherwise `a2-*, g2-*, … (17)`.
-    pub(crate) fn format(&self) -> String {
+    pub fn format(&self) -> String {
         match self.names.len() {
             count if count > MAX_UNABBREVIATED => format!("{} ({count})", self.format_patterns()),
             _ => super::join_with_and(&Vec::from_iter(&self.names)),
@@ -95,7 +91,7 @@ impl MachineTypeList {
     }
 
     /// Returns `a2-*, g2-*, …`.
-    pub(crate) fn format_patterns(&self) -> String {
+    pub fn format_patterns(&self) -> String {
         match self.patterns.split_at_checked(MAX_PATTERNS) {
             Some((first, [_, ..])) => format!("{}, …", first.join(", ")),
             _ => self.patterns.join(", "),
@@ -103,13 +99,13 @@ impl MachineTypeList {
     }
 
     /// Like [`Self::format`], with a noun. A name such as `small` is unclear on its own.
-    pub(crate) fn describe(&self) -> String {
+    pub fn describe(&self) -> String {
         let suffix = if self.names.len() == 1 { "" } else { "s" };
         format!("machine type{suffix} {}", self.format())
     }
 
     /// The suffix of a verb that has the list as its subject.
-    pub(crate) fn verb_suffix(&self) -> &'static str {
+    pub fn verb_suffix(&self) -> &'static str {
         if self.names.len() == 1 { "s" } else { "" }
     }
 }

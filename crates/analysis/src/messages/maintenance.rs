@@ -1,23 +1,25 @@
 //! Describes maintenance updates and their causes. Shared by rules and command output.
 
-use crate::analysis::messages::answers::describe_requirements;
-use crate::analysis::messages::{QuoteStyle, group_by_key};
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::gardener::capability::worker::Requirement;
-use crate::gardener::maintenance::{
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_gardener::capability::worker::Requirement;
+use cpcap_gardener::maintenance::{
     Absence, CandidateExclusion, CandidateSkipReason, ExcludedTargets, ImageFilter, InPlaceFault,
     MaintainedPool, Strategy, UpdateCause, UpdateFailure, UpdateScope,
 };
 
+use crate::messages::QuoteStyle;
+use crate::messages::answers::describe_requirements;
+
 /// The most recent classification change before `now`.
-pub(crate) fn last_transition(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
+pub fn last_transition(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
     version.transitions().into_iter().map(|(date, _)| date).rfind(|date| *date < now)
 }
 
 /// The first expiration date at or after `now`.
-pub(crate) fn next_expiration(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
+pub fn next_expiration(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
     let expires = |(date, to): &(Time, CurrentClassification<'_>)| {
         *date >= now && *to == Classification::Expired
     };
@@ -26,7 +28,7 @@ pub(crate) fn next_expiration(version: &ExpirableVersion<'_>, now: Time) -> Opti
 
 /// Explains why a version is updated. Quoted style gives a full clause; plain style omits the
 /// subject, for tables. `since` is the expiration date, if known.
-pub(crate) fn describe_cause(
+pub fn describe_cause(
     cause: &UpdateCause<'_>,
     since: Option<Time>,
     profile: &str,
@@ -57,7 +59,7 @@ pub(crate) fn describe_cause(
 const MAX_EXCLUSIONS: usize = 3;
 
 /// Like [`describe_missing_upgrade_path`], and names the newer versions that are ruled out.
-pub(crate) fn explain_missing_upgrade_path(
+pub fn explain_missing_upgrade_path(
     problem: UpdateFailure,
     excluded: Option<&ExcludedTargets<'_>>,
     names: QuoteStyle,
@@ -87,7 +89,7 @@ pub(crate) fn explain_missing_upgrade_path(
 }
 
 /// Explains why a forced update has no target, as a clause.
-pub(crate) fn describe_missing_upgrade_path(problem: UpdateFailure, names: QuoteStyle) -> String {
+pub fn describe_missing_upgrade_path(problem: UpdateFailure, names: QuoteStyle) -> String {
     match problem {
         UpdateFailure::NoHigherMinor => {
             "the profile has no eligible newer version with the same major version".to_owned()
@@ -105,7 +107,7 @@ pub(crate) fn describe_missing_upgrade_path(problem: UpdateFailure, names: Quote
 }
 
 /// Explains that one pool's missing machine type or image stops image maintenance.
-pub(crate) fn describe_blocked_updates(
+pub fn describe_blocked_updates(
     profile: &str,
     symbol: &str,
     name: &str,
@@ -121,7 +123,7 @@ pub(crate) fn describe_blocked_updates(
 }
 
 /// The context for describing an image version relative to one worker pool.
-pub(crate) struct PoolContext<'p, 't> {
+pub struct PoolContext<'p, 't> {
     /// `None` for the control plane, to which no filters apply.
     pub pool: Option<&'p MaintainedPool<'t>>,
     /// The Kubernetes version of the control plane.
@@ -133,7 +135,7 @@ pub(crate) struct PoolContext<'p, 't> {
 
 impl PoolContext<'_, '_> {
     /// Explains why a filter excludes a version, as a predicate whose subject is the version.
-    pub(crate) fn describe_filter(&self, filter: &ImageFilter<'_>) -> String {
+    pub fn describe_filter(&self, filter: &ImageFilter<'_>) -> String {
         let (Some(pool), names) = (self.pool, self.names) else {
             return String::new();
         };
@@ -191,7 +193,7 @@ impl PoolContext<'_, '_> {
 
     /// Explains why maintenance skips a version, as a predicate whose subject is the version. Set
     /// `is_in_use` for the entry that the pool uses.
-    pub(crate) fn describe_exclusion(
+    pub fn describe_exclusion(
         &self,
         removed: &CandidateExclusion<'_>,
         is_in_use: bool,

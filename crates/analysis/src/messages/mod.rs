@@ -1,39 +1,37 @@
 //! Message formatting shared by rules and command output: reasons, lists of names and counts.
 
-pub(crate) mod answers;
-pub(crate) mod artifacts;
-pub(crate) mod bastion;
-pub(crate) mod codes;
-pub(crate) mod flavors;
-pub(crate) mod kubelets;
-pub(crate) mod losses;
-pub(crate) mod machine_types;
-pub(crate) mod maintenance;
-pub(crate) mod rejections;
-pub(crate) mod replaced_flavors;
-pub(crate) mod suggestion;
-pub(crate) mod values;
-pub(crate) mod variants;
+pub mod answers;
+pub mod artifacts;
+pub mod bastion;
+pub mod flavors;
+pub mod kubelets;
+pub mod losses;
+pub mod machine_types;
+pub mod maintenance;
+pub mod rejections;
+pub mod replaced_flavors;
+pub mod suggestion;
+pub mod values;
+pub mod variants;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt::Display;
 
-use crate::analysis::landscape::duplicates::DuplicateObjects;
-use crate::analysis::landscape::pairing::AmbiguousPairing;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::ambiguity::Tie;
-use crate::base::finding::Subject;
-use crate::base::limit::Limit;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::{Capabilities, Capability};
-use crate::base::model::object::qualified_name;
-use crate::base::model::spelling;
-use crate::base::model::time::Time;
-use crate::base::source::{FileId, Place, Sources};
-use crate::base::yaml::NodeValue;
+use cpcap_base::finding::Subject;
+use cpcap_base::limit::Limit;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::{Capabilities, Capability};
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::spelling;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_base::yaml::NodeValue;
 
-pub(crate) use crate::base::grouping::group_by_key;
+use crate::landscape::duplicates::DuplicateObjects;
+use crate::landscape::pairing::AmbiguousPairing;
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::ambiguity::Tie;
 
 /// Maximum number of names printed in a list.
 const MAX_LISTED_NAMES: usize = 100;
@@ -46,12 +44,12 @@ const MAX_CANDIDATES: usize = 200;
 const MAX_ALTERNATIVES: usize = 8;
 
 /// A name in backticks; an empty one as `""`.
-pub(crate) fn quoted(name: &str) -> String {
+pub fn quoted(name: &str) -> String {
     if name.is_empty() { "`\"\"`".to_owned() } else { format!("`{name}`") }
 }
 
 /// `gardenlinux 1877.2.0`
-pub(crate) fn image_version(image: &str, version: &str) -> String {
+pub fn image_version(image: &str, version: &str) -> String {
     if version.is_empty() {
         format!("{image} without a readable version")
     } else {
@@ -61,7 +59,7 @@ pub(crate) fn image_version(image: &str, version: &str) -> String {
 
 /// How names are quoted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum QuoteStyle {
+pub enum QuoteStyle {
     /// In backticks, for findings.
     Quoted,
     /// Plain names, as in tables.
@@ -78,13 +76,13 @@ impl QuoteStyle {
         }
     }
 
-    pub(crate) fn format_list(self, names: &[&str]) -> String {
+    pub fn format_list(self, names: &[&str]) -> String {
         join_with_and(&names.iter().map(|name| self.format_name(name)).collect::<Vec<_>>())
     }
 }
 
 /// Capabilities in one line, for JSON: `architecture: [amd64], boot: [uefi, bios]`.
-pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
+pub fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
     let format_capability = |capability: &Capability<'_>| {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
@@ -93,9 +91,7 @@ pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
 }
 
 /// Lists capabilities and their values as written.
-pub(crate) fn list_capabilities<'t>(
-    capabilities: &[Capability<'t>],
-) -> Vec<(&'t str, Vec<&'t str>)> {
+pub fn list_capabilities<'t>(capabilities: &[Capability<'t>]) -> Vec<(&'t str, Vec<&'t str>)> {
     let list = |capability: &Capability<'t>| {
         let values = capability.values.iter().map(|value| value.value);
         (*capability.name, values.collect())
@@ -119,7 +115,7 @@ fn describe_subject(subject: &Subject) -> String {
 }
 
 /// Explains why it is unknown which of several duplicates in a file ends up stored.
-pub(crate) fn describe_duplicates(duplicates: &DuplicateObjects, sources: &Sources) -> String {
+pub fn describe_duplicates(duplicates: &DuplicateObjects, sources: &Sources) -> String {
     format!(
         "{} is defined more than once in one file ({}). Cannot determine which definition is \
          stored: kubectl may stop early, or the API server may reject one. Keep only one",
@@ -129,7 +125,7 @@ pub(crate) fn describe_duplicates(duplicates: &DuplicateObjects, sources: &Sourc
 }
 
 /// Explains why a profile reference is ambiguous.
-pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources) -> String {
+pub fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources) -> String {
     let places: Vec<Place> = ambiguity.profiles.iter().map(|item| item.name_at()).collect();
     let user = ambiguity.users.first().map(|item| describe_object(item));
     let omitted = ambiguity.users.len().saturating_sub(1);
@@ -151,7 +147,7 @@ pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources)
 }
 
 /// Explains that Shoots reference this profile's name, but all resolve to a different definition.
-pub(crate) fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
+pub fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
     format!(
         "Cannot determine which Shoots use {} in {}: every Shoot in the input is closer to a \
          different profile with the same name. Pass only one of the two.",
@@ -161,17 +157,14 @@ pub(crate) fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
 }
 
 /// The summary of a warning about a provider image that may belong elsewhere.
-pub(crate) fn describe_doubtful_image(reference: &str, reason: &str) -> String {
+pub fn describe_doubtful_image(reference: &str, reason: &str) -> String {
     // The last segment of a path names the image, unless it is only a version.
     let name = reference.rsplit('/').next().filter(|name| name.contains(char::is_alphabetic));
     format!("provider image {} may be wrong, because {reason}", name.unwrap_or(reference))
 }
 
 /// Explains why objects with the same name cannot be paired across revisions.
-pub(crate) fn describe_ambiguous_pairing(
-    ambiguous: &AmbiguousPairing,
-    sources: &Sources,
-) -> Message {
+pub fn describe_ambiguous_pairing(ambiguous: &AmbiguousPairing, sources: &Sources) -> Message {
     let format_places = |places: &[Place]| format_locations(places, sources);
     if let Some(beside) = &ambiguous.beside {
         let candidates = [&ambiguous.old[..], &ambiguous.new].concat();
@@ -206,20 +199,20 @@ pub(crate) fn describe_ambiguous_pairing(
 }
 
 /// Lists names as `` `a`, `b` and `c` ``, truncating only very long lists.
-pub(crate) fn quoted_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub fn quoted_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names = names.into_iter();
     let shown: Vec<&str> = names.by_ref().take(MAX_LISTED_NAMES).collect();
     join_quoted(&shown, names.next().map(|_| "more".to_owned()))
 }
 
 /// Lists names without duplicates.
-pub(crate) fn quoted_unique_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub fn quoted_unique_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut known = HashSet::new();
     quoted_list(names.into_iter().filter(|name| known.insert(*name)))
 }
 
 /// The first few names, and how many more there are: `` `a`, `b` and 7 more ``.
-pub(crate) fn quoted_short_list<'a>(
+pub fn quoted_short_list<'a>(
     names: impl IntoIterator<Item = &'a str>,
     most: impl Into<Limit>,
 ) -> String {
@@ -233,7 +226,7 @@ pub(crate) fn quoted_short_list<'a>(
 }
 
 /// Lists names, followed by the number omitted.
-pub(crate) fn quoted_list_with_rest(names: &[&str], omitted: usize) -> String {
+pub fn quoted_list_with_rest(names: &[&str], omitted: usize) -> String {
     join_quoted(names, format_omitted(omitted, ""))
 }
 
@@ -244,7 +237,7 @@ fn join_quoted(names: &[&str], rest: Option<String>) -> String {
 }
 
 /// `a`, `a and b`, `a, b and c`.
-pub(crate) fn join_with_and<T: AsRef<str>>(parts: &[T]) -> String {
+pub fn join_with_and<T: AsRef<str>>(parts: &[T]) -> String {
     match parts {
         [] => String::new(),
         [part] => part.as_ref().to_owned(),
@@ -253,13 +246,13 @@ pub(crate) fn join_with_and<T: AsRef<str>>(parts: &[T]) -> String {
 }
 
 /// `a, b, c`
-pub(crate) fn join_with_commas<T: AsRef<str>>(parts: &[T]) -> String {
+pub fn join_with_commas<T: AsRef<str>>(parts: &[T]) -> String {
     parts.iter().map(AsRef::as_ref).collect::<Vec<_>>().join(", ")
 }
 
 /// Keeps the first `limit` parts and replaces the rest with one part, such as `7 more`, that starts
 /// with `prefix`. Only the kept parts are produced.
-pub(crate) fn truncate_list(
+pub fn truncate_list(
     parts: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
     limit: impl Into<Limit>,
     prefix: &str,
@@ -276,7 +269,7 @@ fn format_omitted(count: usize, prefix: &str) -> Option<String> {
 }
 
 /// Lists the first `shown` parts as `a, b and 7 more`, or all parts if there are at most `most`.
-pub(crate) fn join_truncated(
+pub fn join_truncated(
     parts: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
     shown: impl Into<Limit>,
     most: impl Into<Limit>,
@@ -290,14 +283,14 @@ pub(crate) fn join_truncated(
 
 /// Formats a timestamp. The time is omitted at the end of a day, which is how readers understand
 /// `until 2027-02-28`.
-pub(crate) fn format_date(time: Time) -> String {
+pub fn format_date(time: Time) -> String {
     let date = time.date();
     let whole = time.to_string();
     if whole.starts_with(&format!("{date}T23:59:59")) { date } else { whole }
 }
 
 /// "did you mean `near`? ", or nothing.
-pub(crate) fn did_you_mean<'a>(near: impl IntoIterator<Item = &'a str>) -> String {
+pub fn did_you_mean<'a>(near: impl IntoIterator<Item = &'a str>) -> String {
     const MAX_SUGGESTIONS: usize = 4;
     let names: Vec<String> =
         near.into_iter().take(MAX_SUGGESTIONS).map(|name| format!("`{name}`")).collect();
@@ -310,7 +303,7 @@ pub(crate) fn did_you_mean<'a>(near: impl IntoIterator<Item = &'a str>) -> Strin
 
 /// A suffix for an "unknown name" message: a suggestion, or the available names. `noun` is their
 /// plural noun.
-pub(crate) fn suggest_alternatives(name: &str, noun: &str, known: &BTreeSet<&str>) -> String {
+pub fn suggest_alternatives(name: &str, noun: &str, known: &BTreeSet<&str>) -> String {
     match closest_match(name, known.iter().copied()) {
         Some(near) => format!("; did you mean `{near}`?"),
         None if known.is_empty() => String::new(),
@@ -322,7 +315,7 @@ pub(crate) fn suggest_alternatives(name: &str, noun: &str, known: &BTreeSet<&str
 }
 
 /// Asks the user to select one of the profiles that list an entry.
-pub(crate) fn ask_to_select_profile(
+pub fn ask_to_select_profile(
     entry: &str,
     profiles: &[&DecodedObject<'_>],
     sources: &Sources,
@@ -358,12 +351,12 @@ pub(crate) fn ask_to_select_profile(
 }
 
 /// The error for an object that fails strict decoding.
-pub(crate) fn describe_undecodable(subject: &str) -> String {
+pub fn describe_undecodable(subject: &str) -> String {
     format!("{subject} cannot be decoded; run `cpcap lint` for details")
 }
 
 /// The error for a profile that cannot be edited because of its unreadable fields.
-pub(crate) fn describe_unreadable(item: &DecodedObject<'_>) -> String {
+pub fn describe_unreadable(item: &DecodedObject<'_>) -> String {
     let subject = describe_object(item);
     let tree = &item.document.tree;
     let spec = item.cursor().field("spec").span();
@@ -388,7 +381,7 @@ pub(crate) fn describe_unreadable(item: &DecodedObject<'_>) -> String {
 }
 
 /// Returns the first of the candidates most similar to `text`. A fix needs [`unique_closest_match`].
-pub(crate) fn closest_match<'a>(
+pub fn closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
@@ -396,7 +389,7 @@ pub(crate) fn closest_match<'a>(
 }
 
 /// Returns all candidates that are most similar to `text`, so that a hint can name each.
-pub(crate) fn closest_matches<'a>(
+pub fn closest_matches<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Vec<&'a str> {
@@ -414,7 +407,7 @@ fn limit_candidates<'a>(
 }
 
 /// Returns the most similar candidate only if it is unambiguous, and therefore usable in a fix.
-pub(crate) fn unique_closest_match<'a>(
+pub fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
@@ -422,7 +415,7 @@ pub(crate) fn unique_closest_match<'a>(
 }
 
 /// Like [`unique_closest_match`], among the candidates that the list does not have yet.
-pub(crate) fn closest_unused_match<'a>(
+pub fn closest_unused_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
     beside: impl Fn(&str) -> bool,
@@ -431,7 +424,7 @@ pub(crate) fn closest_unused_match<'a>(
 }
 
 /// Returns the names that occur in several files, and so need a file name to disambiguate them.
-pub(crate) fn names_in_several_files<N: Ord>(
+pub fn names_in_several_files<N: Ord>(
     entries: impl IntoIterator<Item = (N, FileId)>,
 ) -> BTreeSet<N> {
     let mut files_by_name: BTreeMap<N, BTreeSet<FileId>> = BTreeMap::new();
@@ -443,33 +436,33 @@ pub(crate) fn names_in_several_files<N: Ord>(
 }
 
 /// `1 flavor`, `2 flavors`.
-pub(crate) fn pluralize(number: usize, noun: impl Display) -> String {
+pub fn pluralize(number: usize, noun: impl Display) -> String {
     if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
 }
 
 /// Numbers duplicate names: `m5.large`, `m5.large #2`.
-pub(crate) fn numbered_name(name: &str, nth: usize) -> Cow<'_, str> {
+pub fn numbered_name(name: &str, nth: usize) -> Cow<'_, str> {
     if nth > 1 { Cow::Owned(format!("{name} #{nth}")) } else { Cow::Borrowed(name) }
 }
 
 /// `shoot.yaml`, `shoots.yaml, document 2`
-pub(crate) fn format_document(file: &str, document: usize) -> String {
+pub fn format_document(file: &str, document: usize) -> String {
     if document == 0 { file.to_owned() } else { format!("{file}, document {document}") }
 }
 
 /// ``CloudProfile `aws` ``, ``Shoot `garden-x/a` ``
-pub(crate) fn describe_object(item: &DecodedObject<'_>) -> String {
+pub fn describe_object(item: &DecodedObject<'_>) -> String {
     let object = &item.object;
     format!("{} {}", object.kind.as_str(), quoted(&object.qualified()))
 }
 
 /// `Shoot garden-x/a (shoot.yaml)`
-pub(crate) fn describe_shoot(namespace: &str, name: &str, file: &str, document: usize) -> String {
+pub fn describe_shoot(namespace: &str, name: &str, file: &str, document: usize) -> String {
     let name = qualified_name(namespace, &QuoteStyle::Plain.format_name(name));
     format!("Shoot {name} ({})", format_document(file, document))
 }
 
-pub(crate) fn capitalize(text: &str) -> String {
+pub fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
@@ -493,7 +486,7 @@ mod tests {
             ["`a` and `\"\"`", "a and \"\""]
         );
         assert_eq!(
-            group_by_key([("x", 1), ("y", 2), ("x", 3)]),
+            cpcap_base::grouping::group_by_key([("x", 1), ("y", 2), ("x", 3)]),
             [("x", vec![1, 3]), ("y", vec![2])]
         );
         assert_eq!(pluralize(1, "flavor"), "1 flavor");

@@ -1,11 +1,12 @@
 //! Describes why an update of a stored Shoot is rejected. The text names neither the Shoot nor its
 //! pool, so that it applies to every Shoot with the same cause.
 
-use crate::analysis::messages::artifacts::describe_lookup_failure;
-use crate::gardener::shoot::{ImageVersion, RejectionCause, TypeName};
+use cpcap_gardener::shoot::{ImageVersion, RejectionCause, TypeName};
+
+use crate::messages::artifacts::describe_lookup_failure;
 
 /// Returns a clause, such as `machine type m5.large is not in the profile`.
-pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
+pub fn describe_rejection(cause: &RejectionCause<'_>) -> String {
     let missing = |entry: String| format!("{entry} is not in the profile");
     match cause {
         RejectionCause::UnknownKubernetesVersion(version) => missing(format_version(("", version))),
@@ -65,7 +66,7 @@ pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
 }
 
 /// Returns `gardenlinux 1877.2.0`, or `Kubernetes 1.34.1` if the image is empty.
-pub(crate) fn format_version((image, version): ImageVersion<'_>) -> String {
+pub fn format_version((image, version): ImageVersion<'_>) -> String {
     let name = if image.is_empty() { "Kubernetes" } else { image };
     format!("{name} {version}")
 }

@@ -2,15 +2,16 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_gardener::capability::{BitLayout, Vocabulary};
+
 use super::{describe_object, image_version, join_truncated};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::replaced_flavors::has_replaced_flavors;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::gardener::capability::{BitLayout, Vocabulary};
+use crate::resolution::effective_profile::EffectiveProfile;
+use crate::resolution::replaced_flavors::has_replaced_flavors;
 
 /// Describes those of the `versions` of a profile whose written flavors are replaced. Each version
 /// comes with the name of its image.
-pub(crate) fn describe_replaced_flavors<'v, 't: 'v>(
+pub fn describe_replaced_flavors<'v, 't: 'v>(
     profile: &EffectiveProfile<'t>,
     versions: impl Iterator<Item = (&'t str, &'v MachineImageVersion<'t>)>,
 ) -> Option<String> {

@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::spelling;
+
 use super::join_truncated;
-use crate::base::model::spelling;
 
 /// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
-pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
+pub fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
     const MAX_LISTED: usize = 6;
     let mut seen = HashSet::new();
     let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
@@ -18,7 +19,7 @@ pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a 
 }
 
 /// Advises `--landscape` for one of `names`, of which there is at least one.
-pub(crate) fn suggest_landscapes(names: &[impl AsRef<str>]) -> String {
+pub fn suggest_landscapes(names: &[impl AsRef<str>]) -> String {
     match names {
         [only] => format!("use `--landscape {}`", only.as_ref()),
         _ => {

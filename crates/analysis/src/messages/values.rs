@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 /// Writes a value as YAML on one line.
-pub(crate) fn format_flow(value: &Value) -> String {
+pub fn format_flow(value: &Value) -> String {
     match value {
         Value::Array(items) => {
             format!("[{}]", Vec::from_iter(items.iter().map(format_flow)).join(", "))

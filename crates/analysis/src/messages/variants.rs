@@ -1,15 +1,15 @@
 //! Points from a version such as `2.1.0-gen2` to the command that makes it a flavor.
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::version::Version;
-use crate::gardener::capability::traits::{FAMILIAR, words};
-use crate::gardener::provider::is_built_in;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::capability::traits::{FAMILIAR, words};
+use cpcap_gardener::provider::is_built_in;
 
-pub(crate) const MIGRATION_HELP: &str = "`cpcap migrate --suggested FILE` turns such variants \
+pub const MIGRATION_HELP: &str = "`cpcap migrate --suggested FILE` turns such variants \
     into flavors of one version, so that Gardener selects the image for each machine type";
 
 /// Whether `migrate` knows a capability for the suffix of a version.
-pub(crate) fn is_hardware_variant(version: &str) -> bool {
+pub fn is_hardware_variant(version: &str) -> bool {
     version.contains('-')
         && Version::parse(version).is_some_and(|parsed| {
             words(parsed.pre).any(|word| {
@@ -23,7 +23,7 @@ pub(crate) fn is_hardware_variant(version: &str) -> bool {
 
 /// Returns `None` unless a profile has such a variant, and at most the capabilities that `migrate` defines
 /// without `--suggested`.
-pub(crate) fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
+pub fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
     let mut definitions = profile.machine_capabilities.iter();
     if !definitions.all(|definition| is_built_in(*definition.name)) {
         return None;

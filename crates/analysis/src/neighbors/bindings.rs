@@ -1,18 +1,19 @@
 //! Reads what a CredentialsBinding or SecretBinding refers to.
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::source::{Place, Span};
+use cpcap_base::yaml::template;
+
 use super::object::{
     CREDENTIALS_BINDING, InputObject, SECRET, SECRET_BINDING, has_placeholder, literal,
 };
 use super::references::ReferenceTarget;
-use crate::analysis::landscape::ParsedFile;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::qualified_name;
-use crate::base::source::{Place, Span};
-use crate::base::yaml::template;
+use crate::landscape::ParsedFile;
 
 /// A Secret, WorkloadIdentity or Quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct BoundObject<'a> {
+pub struct BoundObject<'a> {
     /// Empty for a Quota.
     pub kind: &'a str,
     /// Empty if neither the reference nor the binding has one.
@@ -22,32 +23,32 @@ pub(crate) struct BoundObject<'a> {
 
 impl BoundObject<'_> {
     /// Whether these are certainly two objects. A deployer may supply a missing namespace.
-    pub(crate) fn differs_from(self, other: Self) -> bool {
+    pub fn differs_from(self, other: Self) -> bool {
         let has_namespaces = !self.namespace.is_empty() && !other.namespace.is_empty();
         self.kind != other.kind
             || self.name != other.name
             || has_namespaces && self.namespace != other.namespace
     }
 
-    pub(crate) fn describe(self) -> String {
+    pub fn describe(self) -> String {
         format!("{} `{}`", self.kind, qualified_name(self.namespace, self.name))
     }
 }
 
 /// The accessors return `None` if a value is missing, or a placeholder hides it.
 impl<'a> InputObject<'a> {
-    pub(crate) fn credentials_field(self) -> &'static str {
+    pub fn credentials_field(self) -> &'static str {
         if self.kind == SECRET_BINDING { "secretRef" } else { "credentialsRef" }
     }
 
-    pub(crate) fn read_credentials(self) -> Option<BoundObject<'a>> {
+    pub fn read_credentials(self) -> Option<BoundObject<'a>> {
         let reference = self.get(self.credentials_field());
         let kind =
             if self.kind == SECRET_BINDING { SECRET } else { literal(reference.field("kind"))? };
         self.read_bound_object(reference, kind)
     }
 
-    pub(crate) fn read_quotas(self) -> Option<Vec<BoundObject<'a>>> {
+    pub fn read_quotas(self) -> Option<Vec<BoundObject<'a>>> {
         let quotas = self.get("quotas");
         if quotas.optional_string().is_some() {
             return None;
@@ -68,7 +69,7 @@ impl<'a> InputObject<'a> {
 
 /// A document with a syntax error that may be a binding. The error can hide its kind and name.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct UnreadableBinding<'a> {
+pub struct UnreadableBinding<'a> {
     /// The syntax error, or the kind of a skipped document.
     pub place: Place,
     /// Whether a directory search has passed over it, so that its error is not reported.
@@ -77,7 +78,7 @@ pub(crate) struct UnreadableBinding<'a> {
 }
 
 impl UnreadableBinding<'_> {
-    pub(crate) fn may_define(self, target: ReferenceTarget<'_>) -> bool {
+    pub fn may_define(self, target: ReferenceTarget<'_>) -> bool {
         self.has_word(target.kind) && self.has_word(target.name)
     }
 

@@ -3,15 +3,16 @@
 //!
 //! Nothing is decoded, so that indexing a large export costs little.
 
-pub(crate) mod bindings;
-pub(crate) mod object;
-pub(crate) mod references;
+pub mod bindings;
+pub mod object;
+pub mod references;
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::ParsedFile;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+
+use crate::landscape::ParsedFile;
 
 use bindings::{UnreadableBinding, list_unreadable_bindings};
 use object::{
@@ -22,7 +23,7 @@ use references::{ReferenceTarget, ShootReference, list_targets};
 
 /// Objects, sorted by kind, name and namespace.
 #[derive(Debug, Default)]
-pub(crate) struct ObjectIndex<'a> {
+pub struct ObjectIndex<'a> {
     objects: Vec<InputObject<'a>>,
     /// Those from which a controller creates a Secret.
     generators: Vec<InputObject<'a>>,
@@ -51,28 +52,28 @@ impl<'a> ObjectIndex<'a> {
         Self { objects, generators, unreadable_bindings, by_path }
     }
 
-    pub(crate) fn all(&self) -> &[InputObject<'a>] {
+    pub fn all(&self) -> &[InputObject<'a>] {
         &self.objects
     }
 
-    pub(crate) fn of_kind(&self, kind: &str) -> &[InputObject<'a>] {
+    pub fn of_kind(&self, kind: &str) -> &[InputObject<'a>] {
         let rest = &self.objects[self.objects.partition_point(|object| object.kind < kind)..];
         &rest[..rest.partition_point(|object| object.kind == kind)]
     }
 
     /// The definitions of an object, in input order.
-    pub(crate) fn find(&self, kind: &str, namespace: &str, name: &str) -> &[InputObject<'a>] {
+    pub fn find(&self, kind: &str, namespace: &str, name: &str) -> &[InputObject<'a>] {
         let key = (kind, name, namespace);
         let rest = &self.objects[self.objects.partition_point(|object| sort_key(object) < key)..];
         &rest[..rest.partition_point(|object| sort_key(object) == key)]
     }
 
-    pub(crate) fn namesakes(&self, object: InputObject<'_>) -> &[InputObject<'a>] {
+    pub fn namesakes(&self, object: InputObject<'_>) -> &[InputObject<'a>] {
         self.find(object.kind, object.namespace, object.name)
     }
 
     /// The definition of an object that is nearest to another one.
-    pub(crate) fn counterpart(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+    pub fn counterpart(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
         let namesakes = self.namesakes(object);
         let by_path = self.by_path.get(&sort_key(namesakes.first()?));
         let in_same_file = by_path.and_then(|by_path| by_path.get(object.source.path()));
@@ -82,7 +83,7 @@ impl<'a> ObjectIndex<'a> {
 
     /// Lists the definitions that a Shoot may refer to. A manifest without a namespace gets that of
     /// the Shoots that it is deployed with.
-    pub(crate) fn candidates(&self, target: ReferenceTarget<'_>) -> Vec<InputObject<'a>> {
+    pub fn candidates(&self, target: ReferenceTarget<'_>) -> Vec<InputObject<'a>> {
         let ReferenceTarget { owner, kind, namespace, name, .. } = target;
         let mut found = self.find(kind, namespace, name).to_vec();
         if !namespace.is_empty() {
@@ -97,7 +98,7 @@ impl<'a> ObjectIndex<'a> {
     }
 
     /// Returns the nearest definition that a Shoot refers to, unless a different one is as near.
-    pub(crate) fn resolve(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
+    pub fn resolve(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
         let candidates = self.candidates(target);
         if let [] | [_] = candidates[..] {
             return candidates.first().copied();
@@ -116,7 +117,7 @@ impl<'a> ObjectIndex<'a> {
     }
 
     /// Finds an object from which a controller may create the Secret that `target` names.
-    pub(crate) fn find_generator(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
+    pub fn find_generator(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
         if target.kind != SECRET {
             return None;
         }
@@ -127,7 +128,7 @@ impl<'a> ObjectIndex<'a> {
     }
 
     /// Whether a placeholder hides the identity of an object of this kind.
-    pub(crate) fn hides_names(&self, kind: &str) -> bool {
+    pub fn hides_names(&self, kind: &str) -> bool {
         self.of_kind(kind).iter().any(|object| {
             let is_hidden = |text| has_placeholder(object.cursor(), text);
             object.name.is_empty() || is_hidden(object.name) || is_hidden(object.namespace)
@@ -144,7 +145,7 @@ fn sort_key<'a>(object: &InputObject<'a>) -> SortKey<'a> {
 
 /// The objects around the Shoots of a landscape.
 #[derive(Debug)]
-pub(crate) struct Neighbors<'a> {
+pub struct Neighbors<'a> {
     pub sources: &'a Sources,
     pub manifests: ObjectIndex<'a>,
     pub stored: ObjectIndex<'a>,
@@ -154,7 +155,7 @@ pub(crate) struct Neighbors<'a> {
 
 impl<'a> Neighbors<'a> {
     /// `base` has all files of the old revision, including those that did not change.
-    pub(crate) fn new(
+    pub fn new(
         sources: &'a Sources,
         files: &[&'a ParsedFile<'a>],
         base: Option<&[&'a ParsedFile<'a>]>,
@@ -174,7 +175,7 @@ impl<'a> Neighbors<'a> {
     }
 
     /// Lists each Shoot once: its manifest, or else its stored form unless the change deletes it.
-    pub(crate) fn shoots(&self) -> impl Iterator<Item = InputObject<'a>> {
+    pub fn shoots(&self) -> impl Iterator<Item = InputObject<'a>> {
         let stored = self.stored.of_kind(SHOOT).iter().filter(|shoot| {
             self.manifests.namesakes(**shoot).is_empty() && !self.is_deleted(**shoot)
         });
@@ -182,33 +183,33 @@ impl<'a> Neighbors<'a> {
     }
 
     /// Whether a stored object is being deleted, or loses its manifest.
-    pub(crate) fn is_deleted(&self, stored: InputObject<'_>) -> bool {
+    pub fn is_deleted(&self, stored: InputObject<'_>) -> bool {
         stored.get("metadata.deletionTimestamp").is_set()
             || self.in_base(stored).is_some() && self.manifests.namesakes(stored).is_empty()
     }
 
-    pub(crate) fn in_base(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+    pub fn in_base(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
         self.base.as_ref()?.counterpart(object)
     }
 
     /// The first export that has an object takes precedence.
-    pub(crate) fn in_store(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+    pub fn in_store(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
         self.stored.namesakes(object).first().copied()
     }
 
     /// The object that a manifest updates.
-    pub(crate) fn previous(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
+    pub fn previous(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
         self.in_store(object).or_else(|| self.in_base(object))
     }
 
     /// Whether a manifest sets a field to the value that it has in the base or in the garden.
-    pub(crate) fn keeps(&self, object: InputObject<'_>, path: &str) -> bool {
+    pub fn keeps(&self, object: InputObject<'_>, path: &str) -> bool {
         let mut forms = self.in_base(object).into_iter().chain(self.in_store(object));
         forms.any(|form| form.get(path).same_as(object.get(path)))
     }
 
     /// Returns the manifest that a Shoot refers to, or else the stored object.
-    pub(crate) fn resolve(
+    pub fn resolve(
         &self,
         shoot: InputObject<'_>,
         reference: ShootReference,
@@ -217,7 +218,7 @@ impl<'a> Neighbors<'a> {
     }
 
     /// Lists the objects that a Shoot names, and those that its binding names.
-    pub(crate) fn list_dependencies(&self, shoot: InputObject<'a>) -> Vec<ReferenceTarget<'a>> {
+    pub fn list_dependencies(&self, shoot: InputObject<'a>) -> Vec<ReferenceTarget<'a>> {
         let direct: Vec<_> = list_targets(shoot).collect();
         let indirect =
             direct.iter().filter_map(|target| self.resolve_target(*target)).flat_map(list_targets);

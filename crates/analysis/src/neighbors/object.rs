@@ -4,23 +4,24 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::finding::Subject;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::qualified_name;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place, Source, Span};
-use crate::base::yaml::{NodeId, YamlDocument, template};
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::finding::Subject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Place, Source, Span};
+use cpcap_base::yaml::{NodeId, YamlDocument, template};
 
-pub(crate) const SHOOT: &str = "Shoot";
-pub(crate) const CONFIG_MAP: &str = "ConfigMap";
-pub(crate) const SECRET: &str = "Secret";
-pub(crate) const WORKLOAD_IDENTITY: &str = "WorkloadIdentity";
-pub(crate) const CREDENTIALS_BINDING: &str = "CredentialsBinding";
-pub(crate) const SECRET_BINDING: &str = "SecretBinding";
-pub(crate) const PROJECT: &str = "Project";
-pub(crate) const CONTROLLER_REGISTRATION: &str = "ControllerRegistration";
+use crate::landscape::{DecodedObject, ParsedFile};
+
+pub const SHOOT: &str = "Shoot";
+pub const CONFIG_MAP: &str = "ConfigMap";
+pub const SECRET: &str = "Secret";
+pub const WORKLOAD_IDENTITY: &str = "WorkloadIdentity";
+pub const CREDENTIALS_BINDING: &str = "CredentialsBinding";
+pub const SECRET_BINDING: &str = "SecretBinding";
+pub const PROJECT: &str = "Project";
+pub const CONTROLLER_REGISTRATION: &str = "ControllerRegistration";
 /// The kind from which gardener-operator generates a ControllerRegistration.
 pub(crate) const OPERATOR_EXTENSION: &str = "Extension";
 
@@ -43,7 +44,7 @@ const DESCRIPTIVE_FIELDS: [&str; 5] =
 
 /// A manifest or a stored object.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct InputObject<'a> {
+pub struct InputObject<'a> {
     pub kind: &'a str,
     pub namespace: &'a str,
     pub name: &'a str,
@@ -58,7 +59,7 @@ pub(crate) struct InputObject<'a> {
 }
 
 /// Lists the objects of a file, including the items of Lists. A patch is no object.
-pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item = InputObject<'a>> {
+pub fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item = InputObject<'a>> {
     let documents = if file.patch_of.is_none() { file.documents.as_slice() } else { &[] };
     let roots = documents.iter().filter_map(|document| Some((document, document.tree.root()?)));
     roots.flat_map(move |(document, root)| {
@@ -96,17 +97,17 @@ pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item =
 }
 
 /// Whether a controller probably creates a Secret from such an object, as from a SealedSecret.
-pub(crate) fn generates_secret(kind: &str) -> bool {
+pub fn generates_secret(kind: &str) -> bool {
     kind != SECRET && kind.ends_with(SECRET)
 }
 
 /// Whether a text from the document of `context` is not known yet.
-pub(crate) fn has_placeholder(context: Cursor<'_>, text: &str) -> bool {
+pub fn has_placeholder(context: Cursor<'_>, text: &str) -> bool {
     template(text).is_some() || context.tree().is_unknown_text(text)
 }
 
 /// Returns a string that is neither empty nor a placeholder.
-pub(crate) fn literal(field: Cursor<'_>) -> Option<&str> {
+pub fn literal(field: Cursor<'_>) -> Option<&str> {
     Some(field.string().value).filter(|text| !text.is_empty() && !has_placeholder(field, text))
 }
 
@@ -134,28 +135,28 @@ impl<'a> From<&'a DecodedObject<'a>> for InputObject<'a> {
 }
 
 impl<'a> InputObject<'a> {
-    pub(crate) fn cursor(self) -> Cursor<'a> {
+    pub fn cursor(self) -> Cursor<'a> {
         Cursor::new(&self.document.tree, self.source.text(), self.node)
     }
 
     /// The field at a dotted path.
-    pub(crate) fn get(self, path: &str) -> Cursor<'a> {
+    pub fn get(self, path: &str) -> Cursor<'a> {
         path.split('.').fold(self.cursor(), Cursor::field)
     }
 
-    pub(crate) fn place(self, span: Span) -> Place {
+    pub fn place(self, span: Span) -> Place {
         Place { file: self.file, span }
     }
 
-    pub(crate) fn name_place(self) -> Place {
+    pub fn name_place(self) -> Place {
         self.place(self.get("metadata.name").span())
     }
 
-    pub(crate) fn qualified(self) -> String {
+    pub fn qualified(self) -> String {
         qualified_name(self.namespace, self.name)
     }
 
-    pub(crate) fn subject(self) -> Arc<Subject> {
+    pub fn subject(self) -> Arc<Subject> {
         let named = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         Arc::new(Subject {
             document: self.document.index,
@@ -167,7 +168,7 @@ impl<'a> InputObject<'a> {
     }
 
     /// The path from the root of its document.
-    pub(crate) fn prefix(self) -> FieldPath {
+    pub fn prefix(self) -> FieldPath {
         let tree = &self.document.tree;
         let items = tree.root().and_then(|root| tree.get(root, "items"));
         let items = items.map_or(&[][..], |entry| tree.items(entry.value));
@@ -178,12 +179,12 @@ impl<'a> InputObject<'a> {
     }
 
     /// Tells it from every other object in the input.
-    pub(crate) fn id(self) -> (FileId, u32) {
+    pub fn id(self) -> (FileId, u32) {
         (self.file, self.document.tree.span(self.node).start)
     }
 
     /// Identifies a Shoot, or an object that one can refer to, among the members of a unit.
-    pub(crate) fn member_key(self) -> Option<OwnedObjectKey> {
+    pub fn member_key(self) -> Option<OwnedObjectKey> {
         let (kind, _) = GROUPS.iter().find(|(kind, _)| *kind == self.kind)?;
         Some(OwnedObjectKey {
             kind,
@@ -192,12 +193,12 @@ impl<'a> InputObject<'a> {
         })
     }
 
-    pub(crate) fn has_same_content(self, other: InputObject<'_>) -> bool {
+    pub fn has_same_content(self, other: InputObject<'_>) -> bool {
         self.is_readable == other.is_readable && self.cursor().same_as(other.cursor())
     }
 
     /// Lists the fields that differ from `old`, unless they only describe the object.
-    pub(crate) fn list_effective_edits(self, old: InputObject<'a>) -> Vec<String> {
+    pub fn list_effective_edits(self, old: InputObject<'a>) -> Vec<String> {
         let list_changed = |old: Cursor<'a>, new: Cursor<'a>| {
             let keys = [old, new].into_iter().flat_map(|map| map.map(|key, _| key.value).value);
             keys.filter(|key| !old.field(key).same_as(new.field(key))).collect::<BTreeSet<_>>()
@@ -216,7 +217,7 @@ impl<'a> InputObject<'a> {
     }
 
     /// Whether a Namespace or a Project provides this namespace.
-    pub(crate) fn provides_namespace(self, namespace: &str) -> bool {
+    pub fn provides_namespace(self, namespace: &str) -> bool {
         match (self.kind, literal(self.get("spec.namespace"))) {
             ("Namespace", _) => self.name == namespace,
             (PROJECT, Some(provided)) => provided == namespace,
@@ -226,7 +227,7 @@ impl<'a> InputObject<'a> {
     }
 
     /// Whether both are plain files in one directory.
-    pub(crate) fn shares_directory(self, other: InputObject<'_>) -> bool {
+    pub fn shares_directory(self, other: InputObject<'_>) -> bool {
         let this = self.source.path();
         let other = other.source.path();
         [this, other].into_iter().all(|path| strip_object_label(path) == path)
@@ -234,7 +235,7 @@ impl<'a> InputObject<'a> {
     }
 
     /// Whether both are in one file, or in the output of one chart or kustomization.
-    pub(crate) fn is_deployed_with(self, other: InputObject<'_>) -> bool {
+    pub fn is_deployed_with(self, other: InputObject<'_>) -> bool {
         strip_object_label(self.source.path()) == strip_object_label(other.source.path())
     }
 

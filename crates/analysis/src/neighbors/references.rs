@@ -1,16 +1,17 @@
 //! What a Shoot needs from objects of other kinds.
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+
 use super::object::{
     CONFIG_MAP, CONTROLLER_REGISTRATION, CREDENTIALS_BINDING, InputObject, OPERATOR_EXTENSION,
     SECRET, SECRET_BINDING, SHOOT, WORKLOAD_IDENTITY, literal,
 };
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
 
 /// A field in which a Shoot, or its binding, names another object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ShootReference {
+pub struct ShootReference {
     /// The kind of the object that has the field.
     owner: &'static str,
     /// The path of the name. `[]` stands for each item of a list.
@@ -26,7 +27,7 @@ pub(crate) struct ShootReference {
 }
 
 impl ShootReference {
-    pub(crate) const CREDENTIALS_BINDING: Self = Self {
+    pub const CREDENTIALS_BINDING: Self = Self {
         owner: SHOOT,
         path: "spec.credentialsBindingName",
         kinds: &[CREDENTIALS_BINDING],
@@ -34,7 +35,7 @@ impl ShootReference {
         parsed_key: None,
         marker: Some(("kind", "CredentialsBinding")),
     };
-    pub(crate) const SECRET_BINDING: Self = Self {
+    pub const SECRET_BINDING: Self = Self {
         owner: SHOOT,
         path: "spec.secretBindingName",
         kinds: &[SECRET_BINDING],
@@ -42,7 +43,7 @@ impl ShootReference {
         parsed_key: None,
         marker: Some(("kind", "SecretBinding")),
     };
-    pub(crate) const AUDIT_POLICY: Self = Self {
+    pub const AUDIT_POLICY: Self = Self {
         owner: SHOOT,
         path: "spec.kubernetes.kubeAPIServer.auditConfig.auditPolicy.configMapRef.name",
         kinds: &[CONFIG_MAP],
@@ -50,7 +51,7 @@ impl ShootReference {
         parsed_key: Some("policy"),
         marker: Some(("apiVersion", "audit.k8s.io/")),
     };
-    pub(crate) const AUTHENTICATION: Self = Self {
+    pub const AUTHENTICATION: Self = Self {
         owner: SHOOT,
         path: "spec.kubernetes.kubeAPIServer.structuredAuthentication.configMapName",
         kinds: &[CONFIG_MAP],
@@ -60,7 +61,7 @@ impl ShootReference {
     };
 
     /// Every reference. Gardener rejects a request that adds one to an object which does not exist.
-    pub(crate) const ALL: &[Self] = &[
+    pub const ALL: &[Self] = &[
         Self::CREDENTIALS_BINDING,
         Self::SECRET_BINDING,
         Self::AUDIT_POLICY,
@@ -132,12 +133,12 @@ impl ShootReference {
     ];
 
     /// Lists the fields on the path, without its subscripts.
-    pub(crate) fn list_fields(self) -> Vec<&'static str> {
+    pub fn list_fields(self) -> Vec<&'static str> {
         self.path.split('.').map(|field| field.trim_end_matches("[]")).collect()
     }
 
     /// Lists the objects that `owner` names in this field, except those that a placeholder hides.
-    pub(crate) fn list_targets(self, owner: InputObject<'_>) -> Vec<ReferenceTarget<'_>> {
+    pub fn list_targets(self, owner: InputObject<'_>) -> Vec<ReferenceTarget<'_>> {
         if owner.kind != self.owner {
             return Vec::new();
         }
@@ -189,7 +190,7 @@ impl ShootReference {
 
 /// An object that a Shoot or a binding names. It need not be in the input.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ReferenceTarget<'a> {
+pub struct ReferenceTarget<'a> {
     pub owner: InputObject<'a>,
     pub reference: ShootReference,
     pub kind: &'static str,
@@ -202,12 +203,12 @@ pub(crate) struct ReferenceTarget<'a> {
 }
 
 impl<'a> ReferenceTarget<'a> {
-    pub(crate) fn key(self) -> (&'static str, &'a str, &'a str) {
+    pub fn key(self) -> (&'static str, &'a str, &'a str) {
         (self.kind, self.namespace, self.name)
     }
 
     /// The path of the name in its owner.
-    pub(crate) fn path(self) -> FieldPath {
+    pub fn path(self) -> FieldPath {
         match self.reference.path.split_once("[].") {
             None => self.reference.path.into(),
             Some((list, path)) => FieldPath::from(list).index(self.index).join(&path.into()),
@@ -216,12 +217,12 @@ impl<'a> ReferenceTarget<'a> {
 }
 
 /// Lists all objects that a Shoot or a binding names.
-pub(crate) fn list_targets(owner: InputObject<'_>) -> impl Iterator<Item = ReferenceTarget<'_>> {
+pub fn list_targets(owner: InputObject<'_>) -> impl Iterator<Item = ReferenceTarget<'_>> {
     ShootReference::ALL.iter().flat_map(move |reference| reference.list_targets(owner))
 }
 
 /// Returns `kind` if a reference can lead to an object of that kind.
-pub(crate) fn find_referenced_kind(kind: &str) -> Option<&'static str> {
+pub fn find_referenced_kind(kind: &str) -> Option<&'static str> {
     ShootReference::ALL
         .iter()
         .flat_map(|reference| reference.kinds)
@@ -231,7 +232,7 @@ pub(crate) fn find_referenced_kind(kind: &str) -> Option<&'static str> {
 
 /// Whether an object that is `written` with one name may be `deployed` with another. Kustomize can
 /// add a prefix and a suffix, and a deployer can substitute variables.
-pub(crate) fn may_be_deployed_as(written: &str, deployed: &str) -> bool {
+pub fn may_be_deployed_as(written: &str, deployed: &str) -> bool {
     match written.split_once("${").zip(written.rsplit_once('}')) {
         Some(((prefix, _), (_, suffix))) => {
             deployed.starts_with(prefix) && deployed.ends_with(suffix)
@@ -244,24 +245,24 @@ pub(crate) fn may_be_deployed_as(written: &str, deployed: &str) -> bool {
 
 /// A kind of extension resource and its type, such as the `Network` of type `calico`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct ExtensionType<'a> {
+pub struct ExtensionType<'a> {
     pub kind: &'a str,
     pub name: &'a str,
 }
 
 /// An extension type that a Shoot needs a controller for.
-pub(crate) struct RequiredType<'a> {
+pub struct RequiredType<'a> {
     pub required: ExtensionType<'a>,
     pub path: FieldPath,
     pub span: Span,
 }
 
-pub(crate) const INFRASTRUCTURE: &str = "Infrastructure";
-pub(crate) const NETWORK: &str = "Network";
-pub(crate) const OPERATING_SYSTEM: &str = "OperatingSystemConfig";
+pub const INFRASTRUCTURE: &str = "Infrastructure";
+pub const NETWORK: &str = "Network";
+pub const OPERATING_SYSTEM: &str = "OperatingSystemConfig";
 
 /// Lists the types that a Shoot needs. `Infrastructure` stands for all resources of its provider.
-pub(crate) fn list_required_types<'a>(shoot: InputObject<'a>) -> Vec<RequiredType<'a>> {
+pub fn list_required_types<'a>(shoot: InputObject<'a>) -> Vec<RequiredType<'a>> {
     let mut types = Vec::new();
     let mut add = |kind: &'static str, field: Cursor<'a>, path: FieldPath| {
         types.extend(literal(field).map(|name| RequiredType {
@@ -306,12 +307,12 @@ pub(crate) fn list_required_types<'a>(shoot: InputObject<'a>) -> Vec<RequiredTyp
     types
 }
 
-pub(crate) fn is_registration(object: InputObject<'_>) -> bool {
+pub fn is_registration(object: InputObject<'_>) -> bool {
     matches!(object.kind, CONTROLLER_REGISTRATION | OPERATOR_EXTENSION)
 }
 
 /// Lists the types that a ControllerRegistration, or an Extension of gardener-operator, registers.
-pub(crate) fn list_registered_types(registration: InputObject<'_>) -> Vec<ExtensionType<'_>> {
+pub fn list_registered_types(registration: InputObject<'_>) -> Vec<ExtensionType<'_>> {
     let resources = registration.get("spec.resources");
     let types = resources.list(|resource| ExtensionType {
         kind: resource.field("kind").string().value,

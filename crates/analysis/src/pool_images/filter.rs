@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use cpcap_gardener::matching::NamePattern;
+
 use super::{ChosenImage, PoolImages};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{quoted, suggest_alternatives};
-use crate::analysis::uses::{UsageIndex, UsageKind};
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::gardener::matching::NamePattern;
+use crate::Snapshot;
+use crate::landscape::DecodedObject;
+use crate::messages::{quoted, suggest_alternatives};
+use crate::uses::{UsageIndex, UsageKind};
 
 /// A pool must meet all conditions.
-pub(crate) struct PoolFilter<'f> {
+pub struct PoolFilter<'f> {
     /// Capabilities, each with a value.
     pub values: &'f [(String, String)],
     /// The glob as it was given, and parsed.
@@ -20,7 +21,7 @@ pub(crate) struct PoolFilter<'f> {
 
 /// The pools that a filter may or may not select, as `NAMESPACE/SHOOT (pool NAME)`.
 #[derive(Default)]
-pub(crate) struct UndecidedPools {
+pub struct UndecidedPools {
     /// Their image is not known.
     pub unknown: BTreeSet<String>,
     /// Their manifest has another image, but maintenance has probably installed a selected one.
@@ -28,12 +29,12 @@ pub(crate) struct UndecidedPools {
 }
 
 impl PoolFilter<'_> {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.values.is_empty() && self.provider_image.is_none()
     }
 
     /// Names a value or an image that no profile has, which would otherwise seem to be unused.
-    pub(crate) fn find_unknown_name(&self, snapshot: &Snapshot<'_>) -> Option<String> {
+    pub fn find_unknown_name(&self, snapshot: &Snapshot<'_>) -> Option<String> {
         let profiles = || snapshot.objects().iter().filter_map(|item| item.body.profile());
         for (name, value) in self.values {
             let definitions = profiles().flat_map(|profile| profile.machine_capabilities.iter());
@@ -70,11 +71,7 @@ impl PoolFilter<'_> {
     }
 
     /// Keeps only the uses by the selected pools.
-    pub(crate) fn apply<'a>(
-        &self,
-        uses: &mut UsageIndex<'a>,
-        images: &PoolImages<'a>,
-    ) -> UndecidedPools {
+    pub fn apply<'a>(&self, uses: &mut UsageIndex<'a>, images: &PoolImages<'a>) -> UndecidedPools {
         let mut undecided = UndecidedPools::default();
         let profiles = uses.profiles.iter_mut().filter(|profile| profile.asked);
         for entry in profiles.flat_map(|profile| &mut profile.entries) {

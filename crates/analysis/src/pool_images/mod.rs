@@ -1,30 +1,29 @@
 //! Finds the flavor and the provider image that Gardener chooses for each worker pool, in the pool's
 //! region and in its project's profile.
 
-pub(crate) mod filter;
+pub mod filter;
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::messages::flavors::name_selection;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::uses::maintenance_targets::{
-    find_maintenance_targets, may_have_been_maintained,
-};
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::gardener::capability::{ARCHITECTURE, CapabilityRow};
-use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::gardener::provider::lookup::Artifact;
-use crate::gardener::shoot::{self, ProfileAvailability};
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::capability::{ARCHITECTURE, CapabilityRow};
+use cpcap_gardener::image_selection::{ImageSelector, PoolPlacement};
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use cpcap_gardener::provider::lookup::Artifact;
+use cpcap_gardener::shoot::{self, ProfileAvailability};
+
+use crate::Snapshot;
+use crate::landscape::DecodedObject;
+use crate::landscape::pairing::ObjectId;
+use crate::merged::visit_merged;
+use crate::messages::flavors::name_selection;
+use crate::resolution::effective_profile::EffectiveProfile;
+use crate::uses::maintenance_targets::{find_maintenance_targets, may_have_been_maintained};
 
 /// What a machine type gets in one version and region.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ChosenImage {
+pub struct ChosenImage {
     /// The flavor's name. In the legacy format, that is the architecture.
     pub flavor: String,
     /// The capability values that both the flavor and the machine type have.
@@ -34,7 +33,7 @@ pub(crate) struct ChosenImage {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct PoolChoice {
+pub struct PoolChoice {
     pub pool: String,
     pub machine_type: String,
     /// `None` if the profile has no image for the pool.
@@ -45,19 +44,15 @@ pub(crate) struct PoolChoice {
 
 /// The images of the pools of some Shoots. A Shoot without a profile has none.
 #[derive(Debug, Default)]
-pub(crate) struct PoolImages<'a>(HashMap<ObjectId<'a>, Vec<PoolChoice>>);
+pub struct PoolImages<'a>(HashMap<ObjectId<'a>, Vec<PoolChoice>>);
 
 impl<'a> PoolImages<'a> {
-    pub(crate) fn new(
-        snapshot: &Snapshot<'a>,
-        shoots: &[&'a DecodedObject<'a>],
-        now: Time,
-    ) -> Self {
+    pub fn new(snapshot: &Snapshot<'a>, shoots: &[&'a DecodedObject<'a>], now: Time) -> Self {
         Self::with_targets(snapshot, shoots, &HashMap::new(), now)
     }
 
     /// Also finds the images that maintenance has probably installed by `now`.
-    pub(crate) fn with_maintenance(
+    pub fn with_maintenance(
         snapshot: &Snapshot<'a>,
         shoots: &[&'a DecodedObject<'a>],
         now: Time,
@@ -94,11 +89,11 @@ impl<'a> PoolImages<'a> {
         Self(shoots.iter().map(|shoot| shoot.object_id()).zip(pools).collect())
     }
 
-    pub(crate) fn list(&self, shoot: &'a DecodedObject<'a>) -> &[PoolChoice] {
+    pub fn list(&self, shoot: &'a DecodedObject<'a>) -> &[PoolChoice] {
         self.0.get(&shoot.object_id()).map_or(&[], Vec::as_slice)
     }
 
-    pub(crate) fn find(&self, shoot: &'a DecodedObject<'a>, pool: &str) -> Option<&PoolChoice> {
+    pub fn find(&self, shoot: &'a DecodedObject<'a>, pool: &str) -> Option<&PoolChoice> {
         self.list(shoot).iter().find(|known| known.pool == pool)
     }
 }

@@ -5,6 +5,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_base::finding::Edit;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::rendering::{
+    DataExtent, InputMistake, InputMistakeKind, MarkedRenders, Rendering,
+};
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_base::yaml;
+
 use super::markers::render_marked_strings;
 use super::outcome::Outcome;
 use super::question::{Answer, Questioner, Scope, read_output};
@@ -12,14 +21,6 @@ use super::reading::list_new_suspicions;
 use super::suspicions::{Suspicion, hide_key};
 use super::texts::is_object;
 use super::vocabulary::collect_template_words;
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::Edit;
-use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::{
-    DataExtent, InputMistake, InputMistakeKind, MarkedRenders, Rendering,
-};
-use crate::base::source::{FileId, Place, Sources};
-use crate::base::yaml;
 
 /// The renders of a source that its corrections leave for hiding the keys.
 const RENDERS_FOR_HIDING: usize = 3;
@@ -261,7 +262,7 @@ fn find_correction(
 }
 
 /// Returns the mistake without which a failing source renders.
-pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Option<InputMistake> {
+pub fn explain_failure(rendering: &Rendering, sources: &Sources) -> Option<InputMistake> {
     let mut suspicions = list_new_suspicions(rendering, sources);
     suspicions.retain(|suspicion| suspicion.scalar.is_none());
     // Without an output to compare with, many keys look unread. The renders go to the best suspicions.

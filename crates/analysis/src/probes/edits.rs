@@ -1,11 +1,11 @@
 //! Writes the corrections of suspicions. Only a renderer reads them, so they use JSON.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::{Sources, Span};
+use cpcap_base::yaml::{NodeValue, merge_json};
 use serde_json::{Map as JsonMap, Value};
 
 use super::maps::Map;
-use crate::base::finding::Edit;
-use crate::base::source::{Sources, Span};
-use crate::base::yaml::{NodeValue, merge_json};
 
 pub(super) fn format_entry(key: &str, value: &Value) -> String {
     format!("{}: {value}", Value::from(key))

@@ -1,15 +1,16 @@
 //! Finds the place at which a template inserts values so that its output is no longer YAML. Helm
 //! names only a line of that output.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{FileId, Place, Sources, Span};
+
 use super::question::{Questioner, Scope};
-use crate::base::finding::Edit;
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileId, Place, Sources, Span};
 
 /// A correct chart has hardly any suspects.
 const MAX_TRIALS: usize = 3;
 
-pub(crate) enum InsertionMistake {
+pub enum InsertionMistake {
     /// The entries are indented less than their key. Contains the correct width.
     TooShallow(usize),
     /// A list or map is printed in Go syntax. Contains the function that converts it.
@@ -17,7 +18,7 @@ pub(crate) enum InsertionMistake {
 }
 
 /// Returns the value or the call of `indent` whose correction makes a failing chart render.
-pub(crate) fn find_broken_insertion(
+pub fn find_broken_insertion(
     rendering: &Rendering,
     sources: &Sources,
 ) -> Option<(Place, InsertionMistake)> {

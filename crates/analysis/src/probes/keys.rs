@@ -3,6 +3,11 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::spelling::{differs_by_one_typo, near_miss};
+use cpcap_base::source::Sources;
+use cpcap_base::source::rendering::{InputMistakeKind, Rendering};
+use cpcap_base::yaml::{NodeId, NodeValue};
 use serde_json::Value;
 
 use super::edits::{format_entry, insert_entry};
@@ -13,11 +18,6 @@ use super::vocabulary::{
     Subcharts, is_gardener_field, is_list_field, list_actions, list_gardener_fields,
     list_mentioned_fields,
 };
-use crate::base::finding::Edit;
-use crate::base::model::spelling::{differs_by_one_typo, near_miss};
-use crate::base::source::Sources;
-use crate::base::source::rendering::{InputMistakeKind, Rendering};
-use crate::base::yaml::{NodeId, NodeValue};
 
 /// In a shorter key, two different letters make another word, as in `note` and `name`.
 const MIN_LENGTH_FOR_TWO_TYPOS: usize = 10;

@@ -1,12 +1,13 @@
 //! Lists the maps of a values file or patch, each with the key that says what it describes.
 
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::{NodeId, NodeKind, Tree};
+
 use super::texts::DataText;
 use super::vocabulary::{is_gardener_field, list_gardener_fields};
-use crate::base::source::FileId;
-use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 #[derive(Clone, Copy)]
-pub(super) struct Map<'t> {
+pub(crate) struct Map<'t> {
     pub file: FileId,
     pub tree: &'t Tree<'t>,
     pub node: NodeId,

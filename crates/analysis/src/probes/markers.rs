@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::rendering::{
+    DataExtent, DataFile, MarkedObject, MarkedOutput, MarkedRenders, Rendering,
+};
+use cpcap_base::source::{FileId, Place, Sources, Span};
+use cpcap_base::yaml::{self, NodeId, NodeKind, Style, Tree};
 use serde_json::Value;
 
 use super::question::{read_output, render_with_edits};
 use super::texts::{DataText, ParsedData, parse_data};
 use super::vocabulary::list_actions;
-use crate::analysis::embedded::string_field;
-use crate::base::finding::Edit;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::rendering::{
-    DataExtent, DataFile, MarkedObject, MarkedOutput, MarkedRenders, Rendering,
-};
-use crate::base::source::{FileId, Place, Sources, Span};
-use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree};
+use crate::embedded::string_field;
 
 /// The values below these keys identify an object, or tell Kustomize what to patch.
 const IDENTIFYING_KEYS: [&str; 7] =
@@ -117,11 +117,11 @@ fn list_strings(rendering: &Rendering, sources: &Sources) -> BTreeSet<Place> {
 }
 
 /// A file, the index of a line, and a value that ends there.
-pub(crate) type WrittenValue = (FileId, usize, Value);
+pub type WrittenValue = (FileId, usize, Value);
 
 /// Returns those `values` that reach a profile or Shoot. A marker counts only in an object that is
 /// otherwise unmodified. Elsewhere it may have taken another branch of a template, or escaped a patch.
-pub(crate) fn trace_values(
+pub fn trace_values(
     rendering: &Rendering,
     sources: &Sources,
     values: &HashSet<WrittenValue>,
@@ -202,7 +202,7 @@ fn render_marked(
 }
 
 /// Returns the kind, the namespace and the name.
-pub(crate) fn identify_object(tree: &Tree<'_>) -> Option<[String; 3]> {
+pub fn identify_object(tree: &Tree<'_>) -> Option<[String; 3]> {
     let root = tree.root()?;
     let metadata = |key| string_field(tree, tree.get(root, "metadata")?.value, key);
     let parts = [string_field(tree, root, "kind"), metadata("namespace"), metadata("name")];

@@ -9,9 +9,9 @@ mod edits;
 mod insertions;
 mod keys;
 mod maps;
-pub(crate) mod markers;
+pub mod markers;
 mod operations;
-pub(crate) mod outcome;
+pub mod outcome;
 mod parameters;
 mod printed;
 mod problems;
@@ -22,26 +22,27 @@ mod spellings;
 mod substitutes;
 mod suspicions;
 mod targets;
-pub(crate) mod texts;
+pub mod texts;
 mod value_paths;
 mod vocabulary;
-pub(crate) mod volatility;
+pub mod volatility;
 
 use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::source::rendering::{MarkedRenders, Probes};
-use crate::base::source::{FileId, Sources};
+use cpcap_base::source::rendering::{MarkedRenders, Probes};
+use cpcap_base::source::{FileId, Sources};
 
-pub(crate) use confirmation::explain_failure;
-pub(crate) use insertions::{InsertionMistake, find_broken_insertion};
-pub(crate) use question::MAX_RENDERS;
+use crate::landscape::InputFile;
+
+pub use confirmation::explain_failure;
+pub use insertions::{InsertionMistake, find_broken_insertion};
+pub use question::MAX_RENDERS;
 pub(crate) use vocabulary::is_list_field;
 
 /// Finds the mistakes that the renderers lose, and lets findings ask for their origin. Call it
 /// again after an input is edited.
-pub(crate) fn probe_inputs(sources: &mut Sources) {
+pub fn probe_inputs(sources: &mut Sources) {
     if sources.renderings.is_empty() {
         return;
     }
@@ -57,7 +58,7 @@ pub(crate) fn probe_inputs(sources: &mut Sources) {
 }
 
 /// Lists the values, patches and bases of all renderings.
-pub(crate) fn list_data_files(sources: &Sources) -> Vec<InputFile> {
+pub fn list_data_files(sources: &Sources) -> Vec<InputFile> {
     let mut seen = HashSet::new();
     let files = sources.renderings.iter().flat_map(|rendering| &rendering.data);
     files
@@ -67,7 +68,7 @@ pub(crate) fn list_data_files(sources: &Sources) -> Vec<InputFile> {
 }
 
 /// Lists all files of the user that the renderings read, including templates and deployer objects.
-pub(crate) fn list_renderer_inputs(sources: &Sources) -> Vec<InputFile> {
+pub fn list_renderer_inputs(sources: &Sources) -> Vec<InputFile> {
     let mut files: BTreeSet<FileId> = BTreeSet::new();
     for rendering in sources.renderings.iter() {
         files.extend(rendering.inputs.iter());

@@ -1,14 +1,15 @@
 //! Suspects the keys and the paths in the operations of JSON patches.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::source::rendering::InputMistakeKind;
+use cpcap_base::source::{Place, Sources, Span};
+
 use super::keys::{list_maps_above, suspect_move};
 use super::maps::Map;
 use super::spellings::suspect_spelling;
 use super::suspicions::Suspicion;
 use super::vocabulary::{is_gardener_field, list_gardener_fields};
-use crate::base::finding::Edit;
-use crate::base::model::spelling::near_miss;
-use crate::base::source::rendering::InputMistakeKind;
-use crate::base::source::{Place, Sources, Span};
 
 const OPERATION_KEYS: [&str; 4] = ["op", "path", "value", "from"];
 

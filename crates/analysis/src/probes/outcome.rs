@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::yaml;
 use serde_json::Value;
-
-use crate::base::model::object::ObjectKind;
-use crate::base::yaml;
 
 /// The answer of a renderer, without the fields that vary from run to run. Of the answers for several
 /// sources, the greatest counts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Outcome {
+pub enum Outcome {
     Same,
     /// A limit was reached, or a renderer could not run.
     Undetermined,
@@ -20,19 +19,19 @@ pub(crate) enum Outcome {
 }
 
 impl Outcome {
-    pub(crate) fn is_different(&self) -> bool {
+    pub fn is_different(&self) -> bool {
         matches!(self, Self::Different(_))
     }
 
     /// Whether the output depends on what was edited.
-    pub(crate) fn has_effect(&self) -> bool {
+    pub fn has_effect(&self) -> bool {
         matches!(self, Self::Different(_) | Self::Broken)
     }
 }
 
 /// A scalar or an empty collection in an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Field {
+pub struct Field {
     /// The kind of the object, and the keys. It has no indexes, since an edit can shift a list.
     pub path: Vec<String>,
     pub text: String,
@@ -41,7 +40,7 @@ pub(crate) struct Field {
 
 impl Field {
     /// The nearest key.
-    pub(crate) fn key(&self) -> &str {
+    pub fn key(&self) -> &str {
         self.path[1..].last().map_or("", String::as_str)
     }
 
@@ -53,13 +52,13 @@ impl Field {
 
 /// The fields that only one of two renders has, once for each occurrence.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ChangedFields {
+pub struct ChangedFields {
     pub removed: Vec<Field>,
     pub added: Vec<Field>,
 }
 
 impl ChangedFields {
-    pub(crate) fn between(before: &[Value], after: &[Value]) -> Self {
+    pub fn between(before: &[Value], after: &[Value]) -> Self {
         let mut counts: BTreeMap<Field, isize> = BTreeMap::new();
         for (objects, sign) in [(before, -1), (after, 1)] {
             for object in objects {
@@ -114,7 +113,7 @@ fn visit_fields(value: &Value, path: &mut Vec<String>, visit: &mut dyn FnMut(Fie
 }
 
 /// Parses rendered text. A document that is not valid YAML becomes a string.
-pub(crate) fn parse_objects(text: &str) -> Vec<Value> {
+pub fn parse_objects(text: &str) -> Vec<Value> {
     let mut objects = Vec::new();
     for document in yaml::read(text) {
         if !document.readable() {

@@ -2,15 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::spelling::{differs_by_one_typo, near_miss};
+use cpcap_base::source::Place;
+use cpcap_base::source::rendering::{DataExtent, InputMistakeKind};
+use cpcap_base::yaml::{NodeId, Tree};
 use serde_json::Value;
 
 use super::suspicions::Suspicion;
 use super::texts::ParsedData;
-use crate::base::finding::Edit;
-use crate::base::model::spelling::{differs_by_one_typo, near_miss};
-use crate::base::source::Place;
-use crate::base::source::rendering::{DataExtent, InputMistakeKind};
-use crate::base::yaml::{NodeId, Tree};
 
 pub(super) fn suspect_parameters(
     parsed: &ParsedData<'_>,

@@ -2,10 +2,11 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::source::Sources;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::yaml::{self, NodeId, Tree};
+
 use super::question::read_output;
-use crate::base::source::Sources;
-use crate::base::source::rendering::Rendering;
-use crate::base::yaml::{self, NodeId, Tree};
 
 #[derive(Default)]
 pub(super) struct PrintedEntries {

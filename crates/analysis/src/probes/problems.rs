@@ -1,15 +1,15 @@
 //! Suspects the problems that the parser finds in a text, as the rules for plain files report them.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::rendering::InputMistakeKind;
+use cpcap_base::source::{Place, Sources, Span};
+use cpcap_base::yaml::ProblemKind;
 use serde_json::Value;
 
 use super::edits::{format_entry, insert_entry, span_entry};
 use super::maps::Map;
 use super::suspicions::Suspicion;
 use super::texts::DataText;
-use crate::base::finding::Edit;
-use crate::base::source::rendering::InputMistakeKind;
-use crate::base::source::{Place, Sources, Span};
-use crate::base::yaml::ProblemKind;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum TextRole {

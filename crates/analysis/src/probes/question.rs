@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::pairing::subtract;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::rendering::{RenderFailure, Rendering, Volatility};
+use cpcap_base::source::{FileId, Sources};
 use serde_json::Value;
 
 use super::outcome::{ChangedFields, Field, Outcome, parse_objects};
 use super::volatility::VolatileFields;
-use crate::analysis::embedded::extract_texts;
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::Edit;
-use crate::base::pairing::subtract;
-use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::{RenderFailure, Rendering, Volatility};
-use crate::base::source::{FileId, Sources};
+use crate::embedded::extract_texts;
 
 /// The number of renders for the suspicions of one source. The origins of its findings take one more.
-pub(crate) const MAX_RENDERS: usize = 16;
+pub const MAX_RENDERS: usize = 16;
 
 /// The objects in which a difference counts.
 #[derive(Clone, Copy, PartialEq, Eq)]

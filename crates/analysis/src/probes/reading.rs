@@ -2,6 +2,9 @@
 
 use std::cell::LazyCell;
 
+use cpcap_base::source::rendering::{DataExtent, DataFile, Rendering};
+use cpcap_base::source::{FileChange, Place, Sources};
+
 use super::keys::Keys;
 use super::maps::Map;
 use super::operations::{suspect_operations, suspect_paths};
@@ -15,8 +18,6 @@ use super::texts::parse_data;
 use super::vocabulary::{
     Subcharts, collect_defaulted_words, collect_template_words, list_gardener_fields,
 };
-use crate::base::source::rendering::{DataExtent, DataFile, Rendering};
-use crate::base::source::{FileChange, Place, Sources};
 
 /// In a change, leaves out the suspicions that the base has too.
 pub(super) fn list_new_suspicions(rendering: &Rendering, sources: &Sources) -> Vec<Suspicion> {

@@ -5,12 +5,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::rendering::InputMistakeKind;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Style};
+
 use super::maps::Map;
 use super::substitutes::SubstitutedScalar;
 use super::suspicions::Suspicion;
-use crate::base::finding::Edit;
-use crate::base::source::rendering::InputMistakeKind;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Style};
 
 /// Go templates print a number from this size on with an exponent.
 const FIRST_WITH_EXPONENT: f64 = 1e6;

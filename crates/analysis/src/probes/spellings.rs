@@ -1,16 +1,16 @@
 //! Suspects a key that is meant as another one of the same map.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::likeness::{are_similar, is_typical_value};
+use cpcap_base::model::schema::Field;
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::source::rendering::InputMistakeKind;
+use cpcap_base::yaml::NodeValue;
 use serde_json::Value;
 
 use super::maps::Map;
 use super::suspicions::Suspicion;
 use super::vocabulary::is_gardener_field;
-use crate::base::finding::Edit;
-use crate::base::model::likeness::{are_similar, is_typical_value};
-use crate::base::model::schema::Field;
-use crate::base::model::spelling::near_miss;
-use crate::base::source::rendering::InputMistakeKind;
-use crate::base::yaml::NodeValue;
 
 pub(super) fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Suspicion> {
     let (key, _) = map.pairs()[index];

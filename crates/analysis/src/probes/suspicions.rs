@@ -1,12 +1,13 @@
 //! Something that a renderer may lose, with a correction that shows whether it does.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::rendering::InputMistakeKind;
+use cpcap_base::source::{Place, Span};
+use cpcap_base::yaml::NodeId;
+
 use super::maps::Map;
 use super::outcome::ChangedFields;
 use super::substitutes::SubstitutedScalar;
-use crate::base::finding::Edit;
-use crate::base::source::rendering::InputMistakeKind;
-use crate::base::source::{Place, Span};
-use crate::base::yaml::NodeId;
 
 #[derive(Clone)]
 pub(super) struct Suspicion {

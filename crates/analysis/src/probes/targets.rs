@@ -1,5 +1,11 @@
 //! Suspects the targets of patches. Kustomize ignores one that selects nothing.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::source::Sources;
+use cpcap_base::source::rendering::{InputMistakeKind, Rendering};
+use cpcap_base::yaml::NodeKind;
 use serde_json::Value;
 
 use super::edits::span_entry;
@@ -8,13 +14,7 @@ use super::outcome::parse_objects;
 use super::question::read_output;
 use super::suspicions::Suspicion;
 use super::texts::{DataText, ParsedData};
-use crate::analysis::embedded::string_field;
-use crate::base::finding::Edit;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::spelling::near_miss;
-use crate::base::source::Sources;
-use crate::base::source::rendering::{InputMistakeKind, Rendering};
-use crate::base::yaml::NodeKind;
+use crate::embedded::string_field;
 
 const SELECTOR_FIELDS: [&str; 5] = ["kind", "name", "group", "version", "namespace"];
 

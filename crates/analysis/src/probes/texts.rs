@@ -3,12 +3,13 @@
 
 use std::cell::OnceCell;
 
-use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::rendering::{DataExtent, DataFile, TextSelector};
-use crate::base::source::{Source, Sources};
-use crate::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::rendering::{DataExtent, DataFile, TextSelector};
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
+
+use crate::embedded::string_field;
+use crate::landscape::kustomize::is_kustomization;
 
 /// The fields of a kustomization that have inline patches.
 const INLINE_PATCHES: [&[&str]; 3] = [
@@ -19,7 +20,7 @@ const INLINE_PATCHES: [&[&str]; 3] = [
 
 /// Values, a patch or a base. Its spans are those of the file.
 #[derive(Clone, Copy)]
-pub(crate) struct DataText<'t> {
+pub struct DataText<'t> {
     pub data: &'t DataFile,
     pub document: &'t YamlDocument<'t>,
     pub root: NodeId,
@@ -49,7 +50,7 @@ impl DataText<'_> {
 }
 
 /// A file, and the strings in it, parsed as YAML.
-pub(crate) struct ParsedData<'s> {
+pub struct ParsedData<'s> {
     pub data: &'s DataFile,
     /// Which renderer gets the file.
     is_helm: bool,
@@ -58,7 +59,7 @@ pub(crate) struct ParsedData<'s> {
     blocks: OnceCell<Vec<YamlDocument<'s>>>,
 }
 
-pub(crate) fn parse_data<'s>(
+pub fn parse_data<'s>(
     files: &'s [DataFile],
     is_helm: bool,
     sources: &'s Sources,
@@ -86,7 +87,7 @@ impl<'s> ParsedData<'s> {
         !self.is_helm && is_kustomization(self.source.path())
     }
 
-    pub(crate) fn list_texts(&self) -> Vec<DataText<'_>> {
+    pub fn list_texts(&self) -> Vec<DataText<'_>> {
         let mut texts = Vec::new();
         for whole in self.list_documents() {
             if self.data.extent != DataExtent::Parts {

@@ -1,10 +1,11 @@
 //! Suspects the values that lack a part of their path: the key of a subchart, `global`, or the levels that dots stand for.
 
+use cpcap_base::source::rendering::InputMistakeKind;
+
 use super::edits::merge_at;
 use super::keys::{GLOBAL, Keys};
 use super::maps::Map;
 use super::suspicions::Suspicion;
-use crate::base::source::rendering::InputMistakeKind;
 
 impl Keys<'_> {
     pub(super) fn suspect_path(&self, position: usize, index: usize) -> Option<Suspicion> {

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::LazyLock;
 
-use crate::analysis::embedded::string_field;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::schema::{self, Field, Shape, Type};
-use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileId, Source, Sources};
-use crate::base::yaml;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::schema::{self, Field, Shape, Type};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_base::yaml;
+
+use crate::embedded::string_field;
 
 /// Gardener's types by the name of a field that has them, alone or in a list.
 static TYPES: LazyLock<HashMap<&str, Vec<&Type>>> = LazyLock::new(|| {

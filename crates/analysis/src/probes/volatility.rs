@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::path::extend_pointer;
 use serde_json::Value;
 
 use super::outcome::parse_objects;
-use crate::base::model::path::extend_pointer;
 
 /// The JSON pointers of the fields, each with the kind of its object.
 #[derive(Clone, Default)]
-pub(crate) struct VolatileFields(BTreeSet<(String, String)>);
+pub struct VolatileFields(BTreeSet<(String, String)>);
 
 impl VolatileFields {
     /// Adds the fields in which two renders of a manifest differ.
-    pub(crate) fn learn(&mut self, first: &str, second: &str) {
+    pub fn learn(&mut self, first: &str, second: &str) {
         if first == second {
             return;
         }
@@ -25,20 +25,20 @@ impl VolatileFields {
         }
     }
 
-    pub(crate) fn extend(&mut self, other: Self) {
+    pub fn extend(&mut self, other: Self) {
         self.0.extend(other.0);
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(crate) fn affects(&self, object: &Value) -> bool {
+    pub fn affects(&self, object: &Value) -> bool {
         self.0.iter().any(|(kind, _)| object["kind"] == *kind)
     }
 
     /// Gives the fields in the text `after` the values that they have in the text `before`.
-    pub(crate) fn restore(&self, before: &str, after: &str) -> String {
+    pub fn restore(&self, before: &str, after: &str) -> String {
         let mut restored = after.to_owned();
         for (before, after) in parse_objects(before).iter().zip(parse_objects(after)) {
             for (_, pointer) in self.0.iter().filter(|(kind, _)| before["kind"] == *kind) {
@@ -53,7 +53,7 @@ impl VolatileFields {
         restored
     }
 
-    pub(crate) fn erase(&self, object: &mut Value) {
+    pub fn erase(&self, object: &mut Value) {
         for (kind, pointer) in &self.0 {
             if object["kind"] == *kind
                 && let Some(field) = object.pointer_mut(pointer)

@@ -3,11 +3,11 @@
 //! The error is reported where the field ends up. The entry that lost it is valid, but means
 //! something else: without `capabilities`, a machine type supports everything.
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema;
-use crate::base::yaml::{NodeId, Tree};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::schema;
+use cpcap_base::yaml::{NodeId, Tree};
 
 /// The fields of `spec` that hold entries.
 const SECTIONS: [&str; 7] = [
@@ -26,7 +26,7 @@ fn list_keys<'t>(tree: &'t Tree<'t>, node: NodeId) -> Vec<&'t str> {
 
 /// If `path` leads through an entry without a name, returns its fields within the adjacent entries
 /// that it may be a part of.
-pub(crate) fn list_split_fields(object: Cursor<'_>, path: &FieldPath) -> Vec<FieldPath> {
+pub fn list_split_fields(object: Cursor<'_>, path: &FieldPath) -> Vec<FieldPath> {
     let tree = object.tree();
     let mut fields = Vec::new();
     for (depth, step) in path.steps().iter().enumerate() {
@@ -52,7 +52,7 @@ pub(crate) fn list_split_fields(object: Cursor<'_>, path: &FieldPath) -> Vec<Fie
 }
 
 /// If `path` is an unknown field, returns where it, or a section within it, may belong instead.
-pub(crate) fn list_displaced_fields(
+pub fn list_displaced_fields(
     object: Cursor<'_>,
     kind: ObjectKind,
     path: &FieldPath,

@@ -11,24 +11,23 @@ mod shoots;
 
 use std::sync::Arc;
 
+use cpcap_base::model::cloudprofile::MachineImage;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::source::Place;
+use cpcap_gardener::matching::VersionPrefix;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::cloudprofile::MachineImage;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::source::Place;
-use crate::gardener::matching::VersionPrefix;
-
-pub(crate) use damage::{list_displaced_fields, list_split_fields};
-pub(crate) use scope::{EntryName, ErrorScope, ImagePart};
-pub(crate) use shoots::ShootQuestion;
+pub use damage::{list_displaced_fields, list_split_fields};
+pub use scope::{EntryName, ErrorScope, ImagePart};
+pub use shoots::ShootQuestion;
 
 /// An error in a profile, as `cpcap lint` reports it.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct ProfileError {
+pub struct ProfileError {
     /// The name of the rule.
     pub rule: &'static str,
     /// The file.
@@ -59,7 +58,7 @@ pub(crate) struct ProfileError {
 
 /// An answer that is left out, because it depends on an entry that Gardener rejects.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct UnknownAnswer {
+pub struct UnknownAnswer {
     /// What the answer is about.
     pub kind: AnswerKind,
     /// Its name. For `imageVersion` and `defaultVersion`, that of the image.
@@ -75,7 +74,7 @@ pub(crate) struct UnknownAnswer {
 /// The subject of an unknown answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum AnswerKind {
+pub enum AnswerKind {
     /// Everything about a profile.
     Profile,
     /// A machine type.
@@ -100,7 +99,7 @@ pub(crate) enum AnswerKind {
 
 /// The errors of a profile, including those of its parent.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ProfileErrors {
+pub struct ProfileErrors {
     /// Of consecutive errors in the same entry, only the first.
     pub own: Arc<[ProfileError]>,
     /// The number of all own errors.
@@ -111,15 +110,15 @@ pub(crate) struct ProfileErrors {
 }
 
 impl UnknownAnswer {
-    pub(crate) fn new(kind: AnswerKind, name: Option<&str>, error: &ProfileError) -> Self {
+    pub fn new(kind: AnswerKind, name: Option<&str>, error: &ProfileError) -> Self {
         Self { kind, name: name.map(str::to_owned), version: None, error: error.clone() }
     }
 
-    pub(crate) fn with_version(self, version: &str) -> Self {
+    pub fn with_version(self, version: &str) -> Self {
         Self { version: Some(version.to_owned()), ..self }
     }
 
-    pub(crate) fn is_about(&self, kind: AnswerKind, name: Option<&str>) -> bool {
+    pub fn is_about(&self, kind: AnswerKind, name: Option<&str>) -> bool {
         self.kind == kind && self.name.as_deref() == name
     }
 }
@@ -129,21 +128,21 @@ impl ProfileErrors {
         self.own.iter().chain(self.inherited.iter())
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.iter().next().is_none()
     }
 
-    pub(crate) fn find(&self, is_read: impl Fn(&ErrorScope) -> bool) -> Option<&ProfileError> {
+    pub fn find(&self, is_read: impl Fn(&ErrorScope) -> bool) -> Option<&ProfileError> {
         self.iter().find(|error| error.scopes.iter().any(&is_read))
     }
 
     /// Returns an error that leaves no answer at all.
-    pub(crate) fn for_profile(&self) -> Option<&ProfileError> {
+    pub fn for_profile(&self) -> Option<&ProfileError> {
         self.find(|scope| *scope == ErrorScope::Profile)
     }
 
     /// Like [`Self::for_profile`], or an error that reaches all machine types or all images.
-    pub(crate) fn for_whole_matrix(&self) -> Option<&ProfileError> {
+    pub fn for_whole_matrix(&self) -> Option<&ProfileError> {
         self.for_profile().or_else(|| {
             self.find(|scope| {
                 matches!(
@@ -155,26 +154,22 @@ impl ProfileErrors {
         })
     }
 
-    pub(crate) fn for_machine_type(&self, name: &str) -> Option<&ProfileError> {
+    pub fn for_machine_type(&self, name: &str) -> Option<&ProfileError> {
         self.find(|scope| matches!(scope, ErrorScope::MachineType(entry) if entry.matches(name)))
     }
 
-    pub(crate) fn for_region(&self, name: &str) -> Option<&ProfileError> {
+    pub fn for_region(&self, name: &str) -> Option<&ProfileError> {
         self.find(|scope| matches!(scope, ErrorScope::Region(entry) if entry.matches(name)))
     }
 
     /// Returns an error in the flavors, provider images or classification of a version.
-    pub(crate) fn for_version(&self, image: &str, version: &str) -> Option<&ProfileError> {
+    pub fn for_version(&self, image: &str, version: &str) -> Option<&ProfileError> {
         self.find(|scope| scope.version_of(image).is_some_and(|entry| entry.matches(version)))
     }
 
     /// Returns an error in a version that the users of `version` may be updated to. `image` is
     /// `None` for Kubernetes.
-    pub(crate) fn for_successors(
-        &self,
-        image: Option<&str>,
-        version: &str,
-    ) -> Option<&ProfileError> {
+    pub fn for_successors(&self, image: Option<&str>, version: &str) -> Option<&ProfileError> {
         let may_follow = |successor: &EntryName| {
             *successor != EntryName::Exact(version.to_owned())
                 && shoots::may_follow(successor, version)
@@ -189,7 +184,7 @@ impl ProfileErrors {
     }
 
     /// Returns an own error that may hide a whole section of `spec`.
-    pub(crate) fn for_sections(&self) -> Option<&ProfileError> {
+    pub fn for_sections(&self) -> Option<&ProfileError> {
         let is_section = |scope: &ErrorScope| {
             matches!(
                 scope,
@@ -203,7 +198,7 @@ impl ProfileErrors {
     }
 
     /// Returns an error in any machine type or image, for an answer that chooses among them.
-    pub(crate) fn for_any_pair(&self) -> Option<&ProfileError> {
+    pub fn for_any_pair(&self) -> Option<&ProfileError> {
         self.find(|scope| {
             matches!(
                 scope,
@@ -214,7 +209,7 @@ impl ProfileErrors {
 
     /// Returns an error in a version that could be the default of `image` once it is corrected.
     /// `requested` is the version prefix of the pool, and `chosen` the default as it stands.
-    pub(crate) fn for_default_version(
+    pub fn for_default_version(
         &self,
         image: &MachineImage<'_>,
         requested: Option<&str>,
@@ -240,7 +235,7 @@ impl ProfileErrors {
     }
 
     /// Returns an error in the images that a pool without one tries before it gets `chosen`.
-    pub(crate) fn for_skipped_images(
+    pub fn for_skipped_images(
         &self,
         images: &[MachineImage<'_>],
         chosen: Option<&str>,

@@ -1,12 +1,13 @@
 //! Removes the invalid entries from a profile, for the commands that answer for all of the others.
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+
 use super::{AnswerKind, ErrorScope, ImagePart, ProfileError, ProfileErrors, UnknownAnswer};
-use crate::base::model::cloudprofile::CloudProfile;
 
 impl ProfileErrors {
     /// Removes the invalid entries of one kind, and returns them. `AnswerKind::Image` removes the
     /// images whose upgrade paths are unreliable.
-    pub(crate) fn remove_invalid(
+    pub fn remove_invalid(
         &self,
         kind: AnswerKind,
         profile: &mut CloudProfile<'_>,
@@ -67,16 +68,13 @@ impl ProfileErrors {
     }
 
     /// Removes the entries whose upgrade paths and dates are unreliable, and returns them.
-    pub(crate) fn remove_invalid_upgrades(
-        &self,
-        profile: &mut CloudProfile<'_>,
-    ) -> Vec<UnknownAnswer> {
+    pub fn remove_invalid_upgrades(&self, profile: &mut CloudProfile<'_>) -> Vec<UnknownAnswer> {
         let kinds = [AnswerKind::Kubernetes, AnswerKind::Image, AnswerKind::MachineType];
         kinds.into_iter().flat_map(|kind| self.remove_invalid(kind, profile)).collect()
     }
 
     /// Returns an error that the calendar of a profile's versions would read.
-    pub(crate) fn for_calendar(&self, profile: &CloudProfile<'_>) -> Option<ProfileError> {
+    pub fn for_calendar(&self, profile: &CloudProfile<'_>) -> Option<ProfileError> {
         if self.is_empty() {
             return None;
         }

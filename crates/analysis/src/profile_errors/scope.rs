@@ -1,12 +1,12 @@
 //! Finds the entry of a profile that a field belongs to.
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::PathStep;
-use crate::base::model::version::Version;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::PathStep;
+use cpcap_base::model::version::Version;
 
 /// The part of a profile that an error makes unreliable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ErrorScope {
+pub enum ErrorScope {
     Profile,
     MachineType(EntryName),
     /// An image and its version.
@@ -20,7 +20,7 @@ pub(crate) enum ErrorScope {
 
 /// The fields of an image or version, grouped by the answers that read them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ImagePart {
+pub enum ImagePart {
     /// Flavors, provider images, classification, and any field that may be one of them.
     Selection,
     Runtimes,
@@ -31,7 +31,7 @@ pub(crate) enum ImagePart {
 
 /// The entries of a list that have an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum EntryName {
+pub enum EntryName {
     Exact(String),
     /// The error is in this name, so the entry may be meant to have one that the list lacks.
     Invalid(String),
@@ -40,7 +40,7 @@ pub(crate) enum EntryName {
 }
 
 impl EntryName {
-    pub(crate) fn matches(&self, name: &str) -> bool {
+    pub fn matches(&self, name: &str) -> bool {
         match self {
             Self::Exact(written) | Self::Invalid(written) => written == name,
             Self::Any => true,
@@ -119,7 +119,7 @@ impl<'d> Descent<'d> {
 
 impl ErrorScope {
     /// Returns the scope of the field at `steps` below `object`, or `None` if no answer reads it.
-    pub(crate) fn locate(object: Cursor<'_>, steps: &[PathStep], is_child: bool) -> Option<Self> {
+    pub fn locate(object: Cursor<'_>, steps: &[PathStep], is_child: bool) -> Option<Self> {
         let mut descent = Descent { cursor: object, steps, amends: is_child };
         descent.next_field().filter(|name| *name == "spec")?;
         Some(match descent.next_field() {
@@ -148,7 +148,7 @@ impl ErrorScope {
     }
 
     /// Whether the error may be why a machine type, image, version or region is not found.
-    pub(crate) fn has_uncertain_name(&self) -> bool {
+    pub fn has_uncertain_name(&self) -> bool {
         let is_uncertain = |name: &EntryName| !matches!(name, EntryName::Exact(_));
         match self {
             Self::MachineType(name) | Self::Region(name) => is_uncertain(name),

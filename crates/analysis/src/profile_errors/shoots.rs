@@ -1,18 +1,19 @@
 //! Decides whether the answer for a Shoot reads an invalid entry of its profile.
 
+use cpcap_base::model::cloudprofile::{Cri, MachineImage};
+use cpcap_base::model::shoot::{Shoot, Worker, WorkerCri};
+use cpcap_base::model::version::Version;
+
 use super::{
     AnswerKind, EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors, UnknownAnswer,
 };
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::model::cloudprofile::{Cri, MachineImage};
-use crate::base::model::shoot::{Shoot, Worker, WorkerCri};
-use crate::base::model::version::Version;
+use crate::landscape::DecodedObject;
+use crate::resolution::prepared::PreparedProfile;
 
 const DEFAULT_RUNTIME: &str = "containerd";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ShootQuestion {
+pub enum ShootQuestion {
     /// What the API server makes of the Shoot.
     Admission,
     /// What it is updated to, which also depends on the newer versions.
@@ -20,7 +21,7 @@ pub(crate) enum ShootQuestion {
 }
 
 impl ProfileErrors {
-    pub(crate) fn for_shoot<'v>(
+    pub fn for_shoot<'v>(
         &self,
         item: &DecodedObject<'v>,
         profile: &PreparedProfile<'v>,

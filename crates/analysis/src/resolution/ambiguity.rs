@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::resolution::references::ProfileIndex;
+use crate::landscape::DecodedObject;
+use crate::landscape::pairing::ObjectId;
+use crate::resolution::references::ProfileIndex;
 
 /// Different profiles with the same name, and the objects that could reference any of them.
 #[derive(Clone, Debug)]
@@ -18,7 +18,7 @@ pub struct Tie<'a> {
 
 /// All ambiguous references in a revision.
 #[derive(Debug, Default)]
-pub(crate) struct ProfileAmbiguities<'a> {
+pub struct ProfileAmbiguities<'a> {
     /// One entry per set of candidates.
     pub all: Vec<Tie<'a>>,
     /// Indices into `all`, by referencing object.
@@ -74,13 +74,13 @@ impl<'a> ProfileAmbiguities<'a> {
 
     /// The ambiguity about an object's profile or that profile's parent, if any.
     #[must_use]
-    pub(crate) fn for_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+    pub fn for_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
         self.all.get(*self.by_user.get(&item.object_id())?)
     }
 
     /// The ambiguity in which `profile` is a candidate, if any.
     #[must_use]
-    pub(crate) fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+    pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
         let is_profile = |item: &&DecodedObject<'_>| item.object_id() == profile.object_id();
         self.all.iter().find(|tie| tie.profiles.iter().any(is_profile))
     }
@@ -89,12 +89,11 @@ impl<'a> ProfileAmbiguities<'a> {
 impl Tie<'_> {
     /// Whether any candidate or referencing object satisfies the predicate.
     #[must_use]
-    pub(crate) fn concerns(&self, predicate: impl Fn(&DecodedObject<'_>) -> bool) -> bool {
+    pub fn concerns(&self, predicate: impl Fn(&DecodedObject<'_>) -> bool) -> bool {
         self.profiles.iter().chain(&self.users).any(|item| predicate(item))
     }
 
     /// Whether all candidates are in the same file.
-    #[must_use]
     pub(crate) fn is_in_one_file(&self) -> bool {
         let mut pair = self.profiles.windows(2);
         pair.all(|pair| pair[0].file == pair[1].file)

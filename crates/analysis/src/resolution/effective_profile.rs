@@ -4,33 +4,31 @@
 use std::fmt;
 use std::sync::Arc;
 
+use cpcap_base::config::Preview;
+use cpcap_base::impl_detach;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{ObjectKind, qualified_name};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Sources, Span};
+use cpcap_gardener::capability::worker;
+use cpcap_gardener::effective;
+use cpcap_gardener::flavor_map::MapEvidence;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::merge::{self, DroppedVersions};
+use cpcap_gardener::provider::lookup::Catalog;
+use cpcap_gardener::provider::part::Undecodable;
+use cpcap_gardener::shoot::{CatalogIdentity, ProfileCatalog, WebhookProfile};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::extension::{
-    ProfileExtension, ProfileImageReferences, may_be_truncated,
-};
-use crate::analysis::resolution::inherited::InheritedEntries;
-use crate::analysis::resolution::parents::{MergedChild, ParentIndex};
-use crate::base::config::Preview;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{ObjectKind, qualified_name};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::base::source::{Sources, Span};
-use crate::gardener::capability::worker;
-use crate::gardener::effective;
-use crate::gardener::flavor_map::MapEvidence;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::Matcher;
-use crate::gardener::merge::{self, DroppedVersions};
-use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::provider::part::Undecodable;
-use crate::gardener::shoot::{CatalogIdentity, ProfileCatalog, WebhookProfile};
+use crate::landscape::unreadable_fields::UnreadableFields;
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::extension::{ProfileExtension, ProfileImageReferences, may_be_truncated};
+use crate::resolution::inherited::InheritedEntries;
+use crate::resolution::parents::{MergedChild, ParentIndex};
 
 /// A profile after mutation, defaulting and merging.
 #[derive(Debug)]
@@ -48,14 +46,14 @@ pub struct EffectiveProfile<'a> {
 
 /// The objects that an effective profile is made of.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ProfileObjects<'a> {
+pub struct ProfileObjects<'a> {
     pub item: &'a DecodedObject<'a>,
     pub parent: Option<&'a DecodedObject<'a>>,
 }
 
 impl<'a> ProfileObjects<'a> {
     /// The object whose file has the value at `span`.
-    pub(crate) fn owner_of(self, span: Span) -> &'a DecodedObject<'a> {
+    pub fn owner_of(self, span: Span) -> &'a DecodedObject<'a> {
         match self.parent {
             Some(parent) if span.is_elsewhere() => parent,
             _ => self.item,
@@ -64,19 +62,19 @@ impl<'a> ProfileObjects<'a> {
 
     /// The YAML of a machine type, in the file that defines it. A child replaces a machine type as
     /// a whole, so this also gives the effective value of a field that the model lacks.
-    pub(crate) fn locate(self, machine_type: &MachineType<'_>) -> Option<Cursor<'a>> {
+    pub fn locate(self, machine_type: &MachineType<'_>) -> Option<Cursor<'a>> {
         let owner = if machine_type.is_inherited() { self.parent? } else { self.item };
         let cursor = Cursor::new(&owner.document.tree, owner.text, machine_type.node?);
         Some(if machine_type.is_inherited() { cursor.elsewhere() } else { cursor })
     }
 
     /// The profile, then its parent.
-    pub(crate) fn iter(self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+    pub fn iter(self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         std::iter::once(self.item).chain(self.parent)
     }
 
     /// The first of `paths` that is unreadable in the profile or its parent.
-    pub(crate) fn find_unreadable(
+    pub fn find_unreadable(
         self,
         paths: &[&'static str],
     ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
@@ -85,7 +83,7 @@ impl<'a> ProfileObjects<'a> {
         })
     }
 
-    pub(crate) fn name(self) -> ProfileName<'a> {
+    pub fn name(self) -> ProfileName<'a> {
         let object = &self.item.object;
         ProfileName {
             kind: object.kind,
@@ -97,7 +95,7 @@ impl<'a> ProfileObjects<'a> {
 }
 
 /// The profile fields that affect Shoots.
-pub(crate) const SHOOT_RELEVANT_FIELDS: &[&str] = &[
+pub const SHOOT_RELEVANT_FIELDS: &[&str] = &[
     "metadata.name",
     "metadata.namespace",
     "spec.controlPlane",
@@ -113,11 +111,10 @@ pub(crate) const SHOOT_RELEVANT_FIELDS: &[&str] = &[
 ];
 
 /// The fields that identify a profile. If they are unreadable, none of it can be used.
-pub(crate) const IDENTITY_FIELDS: &[&str] = &["metadata.name", "metadata.namespace", "spec.parent"];
+pub const IDENTITY_FIELDS: &[&str] = &["metadata.name", "metadata.namespace", "spec.parent"];
 
 /// The fields that determine a profile's image references.
-pub(crate) const IMAGE_REFERENCE_FIELDS: &[&str] =
-    &["spec.type", "spec.regions", "spec.providerConfig"];
+pub const IMAGE_REFERENCE_FIELDS: &[&str] = &["spec.type", "spec.regions", "spec.providerConfig"];
 
 /// The fields that a NamespacedCloudProfile inherits and cannot override.
 const INHERITED_FIELDS: &[&str] =
@@ -136,7 +133,7 @@ pub(crate) const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
 
 /// The first unreadable field of an object that affects Shoot validation.
 #[must_use]
-pub(crate) fn first_unreadable_field(item: &DecodedObject<'_>) -> Option<FieldPath> {
+pub fn first_unreadable_field(item: &DecodedObject<'_>) -> Option<FieldPath> {
     let paths = relevant_fields(item).iter().copied().map(FieldPath::from);
     item.unread.first(paths)
 }
@@ -152,7 +149,7 @@ pub(crate) fn relevant_fields(item: &DecodedObject<'_>) -> &'static [&'static st
 /// The first of `paths` that is unreadable or may be truncated. A field that ends before a syntax
 /// error is complete, but an absent field may appear after the error.
 #[must_use]
-pub(crate) fn first_incomplete_field(
+pub fn first_incomplete_field(
     item: &DecodedObject<'_>,
     unread: &UnreadableFields,
     paths: &[&'static str],
@@ -216,12 +213,14 @@ fn apply_mutation<'a>(
 
 impl<'a> EffectiveProfile<'a> {
     /// Whether the entries that a ManagedCloudProfile synchronizes are missing from it.
-    pub(crate) fn lacks_synchronized_entries(&self) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_synchronized_entries(&self) -> bool {
         self.parent.unwrap_or(self.item).source.lacks_synchronized_entries
     }
 
     /// Returns a field of the CloudProfile that stands for such entries among the images.
-    pub(crate) fn find_synchronized_images(&self) -> Option<&'a FieldPath> {
+    #[doc(hidden)]
+    pub fn find_synchronized_images(&self) -> Option<&'a FieldPath> {
         if !self.lacks_synchronized_entries() {
             return None;
         }
@@ -292,7 +291,8 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Returns the profile with a spec from which entries have been removed.
-    pub(crate) fn with_spec(&self, profile: CloudProfile<'a>) -> Self {
+    #[doc(hidden)]
+    pub fn with_spec(&self, profile: CloudProfile<'a>) -> Self {
         Self {
             profile,
             artifacts: self.artifacts.clone(),
@@ -301,13 +301,15 @@ impl<'a> EffectiveProfile<'a> {
         }
     }
 
-    pub(crate) fn objects(&self) -> ProfileObjects<'a> {
+    #[doc(hidden)]
+    pub fn objects(&self) -> ProfileObjects<'a> {
         ProfileObjects { item: self.item, parent: self.parent }
     }
 
     /// The merged spec before defaulting.
     #[must_use]
-    pub(crate) fn written(&self, parents: &ParentIndex<'a>, sources: &Sources) -> CloudProfile<'a> {
+    #[doc(hidden)]
+    pub fn written(&self, parents: &ParentIndex<'a>, sources: &Sources) -> CloudProfile<'a> {
         let item = self.item;
         match &item.body {
             ObjectSpec::CloudProfile(written) => {
@@ -341,15 +343,14 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
-    pub(crate) fn unread(
-        &self,
-        paths: &[&'static str],
-    ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+    #[doc(hidden)]
+    pub fn unread(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
         self.objects().find_unreadable(paths)
     }
 
     /// Whether everything in `providerConfig` is known. That includes a profile without one.
-    pub(crate) fn has_readable_provider_config(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_readable_provider_config(&self) -> bool {
         let mut artifacts = self.artifacts.iter();
         self.unread(&["spec.providerConfig"]).is_none()
             && artifacts.all(|artifacts| artifacts.undecodable.is_none())
@@ -357,10 +358,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The first of `paths` that is unreadable or may be truncated in the profile or its parent.
     #[must_use]
-    pub(crate) fn unsettled(
-        &self,
-        paths: &[&'static str],
-    ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+    #[doc(hidden)]
+    pub fn unsettled(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
         std::iter::once(self.item)
             .chain(self.parent)
             .find_map(|item| Some((item, first_incomplete_field(item, &item.unread, paths)?)))
@@ -368,7 +367,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The distinct region names.
     #[must_use]
-    pub(crate) fn regions(&self) -> Vec<&'a str> {
+    #[doc(hidden)]
+    pub fn regions(&self) -> Vec<&'a str> {
         let mut regions = Vec::new();
         for region in self.profile.regions.iter() {
             if !regions.contains(&*region.name) {
@@ -389,7 +389,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The image lookup index, if `providerConfig` is readable and the extension can decode it.
     #[must_use]
-    pub(crate) fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
+    #[doc(hidden)]
+    pub fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
         let artifacts = self.artifacts.as_ref()?;
         if !self.has_decoded_artifacts() {
             return None;
@@ -397,14 +398,16 @@ impl<'a> EffectiveProfile<'a> {
         Some(artifacts.catalog(&self.profile))
     }
 
-    pub(crate) fn has_decoded_artifacts(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_decoded_artifacts(&self) -> bool {
         self.read_artifacts().is_some_and(|artifacts| artifacts.undecodable.is_none())
     }
 
     /// The image lookup index, if `providerConfig` is readable and the provider's lookup is
     /// modelled.
     #[must_use]
-    pub(crate) fn catalog(&self) -> Option<Catalog<'_, 'a>> {
+    #[doc(hidden)]
+    pub fn catalog(&self) -> Option<Catalog<'_, 'a>> {
         let is_known =
             |artifacts: &&ProfileImageReferences<'a>| artifacts.provider.lookup.is_known();
         let known = self.read_artifacts().filter(is_known)?;
@@ -412,13 +415,15 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Why the extension cannot read the provider images of [`Self::catalog`], if it cannot.
-    pub(crate) fn decode_error(&self) -> Option<&Undecodable> {
+    #[doc(hidden)]
+    pub fn decode_error(&self) -> Option<&Undecodable> {
         let error = self.artifacts.as_ref()?.undecodable.as_ref()?;
         self.read_artifacts()?.provider.lookup.is_known().then_some(error)
     }
 
     /// Finds out what the machine types of `matcher` need in order to boot.
-    pub(crate) fn index_hardware(&self, matcher: &Matcher<'_, '_>) -> BootIndex {
+    #[doc(hidden)]
+    pub fn index_hardware(&self, matcher: &Matcher<'_, '_>) -> BootIndex {
         let hardware = self.item.hardware(&self.profile);
         match &self.inherited {
             Some(inherited) => inherited.boot_index().extend(matcher, &hardware),
@@ -427,7 +432,8 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Returns the names of the parent's machine types, and of all others.
-    pub(crate) fn copy_machine_type_names(&self) -> (Arc<[String]>, Arc<[String]>) {
+    #[doc(hidden)]
+    pub fn copy_machine_type_names(&self) -> (Arc<[String]>, Arc<[String]>) {
         let inherited = self.inherited.as_ref().map(|inherited| inherited.machine_type_names());
         let inherited = inherited.unwrap_or_default();
         // A merge keeps the parent's names, and appends the new ones.
@@ -437,7 +443,8 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Returns what a flavor map of this profile knows. `catalog` has its provider images.
-    pub(crate) fn evidence<'m>(
+    #[doc(hidden)]
+    pub fn evidence<'m>(
         &'m self,
         catalog: Option<&'m Catalog<'m, 'a>>,
         boot_index: &'m BootIndex,
@@ -447,7 +454,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The input of the provider's Shoot webhook, if the provider is supported.
     #[must_use]
-    pub(crate) fn terms(&self) -> Option<WebhookProfile<'_, 'a>> {
+    #[doc(hidden)]
+    pub fn terms(&self) -> Option<WebhookProfile<'_, 'a>> {
         let artifacts = self.artifacts.as_ref()?;
         let is_known =
             artifacts.undecodable.is_none() && self.unread(&["spec.providerConfig"]).is_none();
@@ -469,7 +477,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// Builds the matcher for image and machine type compatibility.
     #[must_use]
-    pub(crate) fn matcher(&self, preview: Preview) -> Matcher<'_, 'a> {
+    #[doc(hidden)]
+    pub fn matcher(&self, preview: Preview) -> Matcher<'_, 'a> {
         if preview.worker_capabilities {
             Matcher::with_workers(&self.profile)
         } else {
@@ -478,17 +487,15 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Builds the tables for defaulting and admitting Shoots at `now`.
-    pub(crate) fn admission_catalog(
-        &self,
-        matcher: &'a Matcher<'a, 'a>,
-        now: Time,
-    ) -> ProfileCatalog<'a> {
+    #[doc(hidden)]
+    pub fn admission_catalog(&self, matcher: &'a Matcher<'a, 'a>, now: Time) -> ProfileCatalog<'a> {
         ProfileCatalog::for_release(self.item.release(), matcher, self.identity(), now)
     }
 
     /// The profile's kind and name, and the CloudProfile that it derives from.
     #[must_use]
-    pub(crate) fn identity(&self) -> CatalogIdentity<'a> {
+    #[doc(hidden)]
+    pub fn identity(&self) -> CatalogIdentity<'a> {
         let name = self.name();
         CatalogIdentity {
             kind: name.kind,
@@ -505,7 +512,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The path of the spec that Shoots use.
     #[must_use]
-    pub(crate) fn root(&self) -> &'static str {
+    #[doc(hidden)]
+    pub fn root(&self) -> &'static str {
         if self.parent.is_some() { "status.cloudProfileSpec" } else { "spec" }
     }
 }
@@ -519,7 +527,7 @@ impl Default for ProfileName<'_> {
 impl ProfileName<'_> {
     /// `garden-x/name`, or `name` without a namespace.
     #[must_use]
-    pub(crate) fn qualified(&self) -> String {
+    pub fn qualified(&self) -> String {
         qualified_name(self.namespace, self.name)
     }
 }

@@ -3,20 +3,21 @@
 
 use std::sync::Arc;
 
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::base::config::ProviderRules;
-use crate::base::finding::Stage;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::provider::checks::ValidatingComponent;
-use crate::gardener::provider::config::ProviderImages;
-use crate::gardener::provider::lookup::{Artifact, Catalog};
-use crate::gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
-use crate::gardener::provider::{self, Provider, child};
+use cpcap_base::config::ProviderRules;
+use cpcap_base::finding::Stage;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::provider::checks::ValidatingComponent;
+use cpcap_gardener::provider::config::ProviderImages;
+use cpcap_gardener::provider::lookup::{Artifact, Catalog};
+use cpcap_gardener::provider::part::{ProviderConfigSection, Undecodable, Webhook};
+use cpcap_gardener::provider::{self, Provider, child};
+
+use crate::landscape::unreadable_fields::UnreadableFields;
+use crate::landscape::{DecodedObject, ObjectSpec};
 
 /// A profile's provider extension and decoded `providerConfig`.
 #[derive(Debug)]
@@ -44,7 +45,7 @@ impl<'a> ProfileExtension<'a> {
     }
 
     /// Returns the provider of [`Self::new`], and decodes nothing.
-    pub(crate) fn find_provider(
+    pub fn find_provider(
         item: &DecodedObject<'_>,
         profile_type: &str,
         rules: &ProviderRules,
@@ -56,11 +57,7 @@ impl<'a> ProfileExtension<'a> {
 
     /// Decodes the `providerConfig` of the object at a cursor, keeping the cursor's span marks.
     #[must_use]
-    pub(crate) fn at(
-        object: Cursor<'a>,
-        profile_type: &str,
-        rules: &ProviderRules,
-    ) -> Option<Self> {
+    pub fn at(object: Cursor<'a>, profile_type: &str, rules: &ProviderRules) -> Option<Self> {
         let provider = provider::find(rules.of(profile_type)?)?;
         let in_deletion = object.field("metadata").field("deletionTimestamp").is_set();
         Some(Self { provider, part: ProviderConfigSection::at(object, provider), in_deletion })
@@ -79,7 +76,7 @@ impl<'a> ProfileExtension<'a> {
     /// The `providerConfig`, except for a NamespacedCloudProfile being deleted, which extensions
     /// skip.
     #[must_use]
-    pub(crate) fn decoded(&self, item: &DecodedObject<'_>) -> Option<&ProviderConfigSection<'a>> {
+    pub fn decoded(&self, item: &DecodedObject<'_>) -> Option<&ProviderConfigSection<'a>> {
         let accepted =
             self.in_deletion && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
         if accepted { None } else { self.part.as_ref() }
@@ -87,24 +84,20 @@ impl<'a> ProfileExtension<'a> {
 
     /// The error that a webhook gets when decoding `providerConfig`, if any.
     #[must_use]
-    pub(crate) fn undecodable(&self, webhook: Webhook) -> Option<Undecodable> {
+    pub fn undecodable(&self, webhook: Webhook) -> Option<Undecodable> {
         self.part.as_ref()?.undecodable(webhook)
     }
 
     /// Whether `providerConfig` is of a different type altogether and cannot be validated.
     #[must_use]
-    pub(crate) fn is_foreign(&self) -> bool {
+    pub fn is_foreign(&self) -> bool {
         self.part.as_ref().is_some_and(ProviderConfigSection::is_foreign)
     }
 
     /// The admission stage that rejects an undecodable `providerConfig`, if any. Set `header` for
     /// errors in `apiVersion` or `kind`, which only validating webhooks require.
     #[must_use]
-    pub(crate) fn stage_of_decoding(
-        &self,
-        item: &DecodedObject<'_>,
-        header: bool,
-    ) -> Option<Stage> {
+    pub fn stage_of_decoding(&self, item: &DecodedObject<'_>, header: bool) -> Option<Stage> {
         // No recorded response shows a mutating webhook rejecting a NamespacedCloudProfile.
         let mutates = self.provider.derive.is_some()
             && !self.in_deletion
@@ -139,7 +132,7 @@ impl<'a> ProfileExtension<'a> {
 
     /// The spec of a NamespacedCloudProfile after the mutating webhook, if there is one.
     #[must_use]
-    pub(crate) fn spec_of_child(
+    pub fn spec_of_child(
         extension: Option<&Self>,
         child: &NamespacedCloudProfile<'a>,
         vocabulary: &Vocabulary<'_>,
@@ -153,7 +146,6 @@ impl<'a> ProfileExtension<'a> {
 }
 
 /// Whether a field is the last one before a syntax error, so that it may be truncated.
-#[must_use]
 pub(crate) fn may_be_truncated(item: &DecodedObject<'_>, path: &str) -> bool {
     let tree = &item.document.tree;
     let mut id = item.object.node;
@@ -170,7 +162,7 @@ pub(crate) fn may_be_truncated(item: &DecodedObject<'_>, path: &str) -> bool {
 /// The unreadable fields of a profile, including flavors derived from an unreadable
 /// `providerConfig`.
 #[must_use]
-pub(crate) fn unreadable_profile_fields(
+pub fn unreadable_profile_fields(
     item: &DecodedObject<'_>,
     extension: Option<&ProfileExtension<'_>>,
 ) -> UnreadableFields {

@@ -1,14 +1,15 @@
 //! Locates an image's entries and image references in `providerConfig`, for editing.
 
-use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
+
+use crate::embedded::string_field;
+use crate::landscape::DecodedObject;
 
 /// A field that contains an image reference, such as an AMI.
-pub(crate) struct ImageReferenceField<'t> {
+pub struct ImageReferenceField<'t> {
     /// The path of the value in the object.
     pub path: FieldPath,
     pub node: NodeId,
@@ -22,14 +23,14 @@ pub(crate) struct ImageReferenceField<'t> {
 }
 
 /// An image version in `providerConfig`.
-pub(crate) struct ProviderVersionNode<'t> {
+pub struct ProviderVersionNode<'t> {
     pub node: NodeId,
     pub version: &'t str,
     pub references: Vec<ImageReferenceField<'t>>,
 }
 
 /// One list of an image's versions in `providerConfig`.
-pub(crate) struct ProviderVersionList<'t> {
+pub struct ProviderVersionList<'t> {
     /// The path of the list in the object.
     pub path: FieldPath,
     pub node: NodeId,
@@ -37,7 +38,7 @@ pub(crate) struct ProviderVersionList<'t> {
 }
 
 /// Finds an image's version lists, both top-level and per region.
-pub(crate) fn find_version_lists<'t>(
+pub fn find_version_lists<'t>(
     item: &'t DecodedObject<'_>,
     fields: &ProviderFieldNames,
     image: &str,
@@ -152,7 +153,7 @@ fn list_items<'t>(
 
 /// Capabilities as one line: `architecture: [amd64]`.
 fn format_capabilities(tree: &Tree<'_>, capabilities: NodeId) -> String {
-    let format_entry = |entry: crate::base::yaml::MappingEntry| {
+    let format_entry = |entry: cpcap_base::yaml::MappingEntry| {
         let values: Vec<&str> =
             tree.items(entry.value).iter().filter_map(|value| tree.string(*value)).collect();
         format!("{}: [{}]", tree.key(entry.key), values.join(", "))

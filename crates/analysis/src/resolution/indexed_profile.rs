@@ -1,12 +1,13 @@
 //! A profile with everything that its flavor map borrows.
 
-use super::effective_profile::EffectiveProfile;
-use crate::gardener::flavor_map::FlavorMap;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::Matcher;
-use crate::gardener::provider::lookup::Catalog;
+use cpcap_gardener::flavor_map::FlavorMap;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::provider::lookup::Catalog;
 
-pub(crate) struct IndexedProfile<'a> {
+use super::effective_profile::EffectiveProfile;
+
+pub struct IndexedProfile<'a> {
     pub profile: &'a EffectiveProfile<'a>,
     pub matcher: Matcher<'a, 'a>,
     pub catalog: Option<Catalog<'a, 'a>>,
@@ -14,13 +15,13 @@ pub(crate) struct IndexedProfile<'a> {
 }
 
 impl<'a> IndexedProfile<'a> {
-    pub(crate) fn new(profile: &'a EffectiveProfile<'a>) -> Self {
+    pub fn new(profile: &'a EffectiveProfile<'a>) -> Self {
         let matcher = Matcher::new(&profile.profile);
         let boot_index = profile.index_hardware(&matcher);
         Self { profile, matcher, catalog: profile.decoded_catalog(), boot_index }
     }
 
-    pub(crate) fn build_map(&self, regions: Vec<&'a str>) -> FlavorMap<'_, 'a> {
+    pub fn build_map(&self, regions: Vec<&'a str>) -> FlavorMap<'_, 'a> {
         let evidence = self.profile.evidence(self.catalog.as_ref(), &self.boot_index);
         FlavorMap::new(&self.matcher, evidence, regions)
     }

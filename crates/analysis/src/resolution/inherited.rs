@@ -3,14 +3,15 @@
 
 use std::sync::{Arc, OnceLock};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::Matcher;
-use crate::gardener::merge::MergeBase;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::merge::MergeBase;
+
+use crate::landscape::DecodedObject;
 
 #[derive(Debug)]
-pub(crate) struct InheritedEntries<'a> {
+pub struct InheritedEntries<'a> {
     parent: &'a DecodedObject<'a>,
     pub base: MergeBase<'a>,
     boot_index: OnceLock<BootIndex>,
@@ -43,7 +44,7 @@ impl<'a> InheritedEntries<'a> {
     }
 
     /// Whether the merged spec of an empty project is valid. `validate` decides that once.
-    pub(crate) fn is_valid(&self, validate: impl FnOnce(&CloudProfile<'a>) -> bool) -> bool {
+    pub fn is_valid(&self, validate: impl FnOnce(&CloudProfile<'a>) -> bool) -> bool {
         *self.is_valid.get_or_init(|| validate(self.base.alone()))
     }
 }

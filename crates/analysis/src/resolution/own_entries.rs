@@ -2,13 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_gardener::provider::config::ArchitectureAt;
+
 use super::effective_profile::EffectiveProfile;
-use crate::gardener::provider::config::ArchitectureAt;
 
 impl<'a> EffectiveProfile<'a> {
     /// Returns the image versions that a child adds, reschedules or maps to provider images. Returns
     /// `None` if any version can differ, and for a CloudProfile.
-    pub(crate) fn list_own_versions(&self) -> Option<HashSet<(&'a str, &'a str)>> {
+    #[doc(hidden)]
+    pub fn list_own_versions(&self) -> Option<HashSet<(&'a str, &'a str)>> {
         let written =
             self.parent.and(self.item.body.profile()).filter(|child| child.regions.is_empty())?;
         let mut own = HashSet::new();
@@ -29,7 +31,8 @@ impl<'a> EffectiveProfile<'a> {
     }
 
     /// Whether this is a child in which every machine type runs what it runs in the parent.
-    pub(crate) fn inherits_all_pairs(&self) -> bool {
+    #[doc(hidden)]
+    pub fn inherits_all_pairs(&self) -> bool {
         self.item.body.profile().is_some_and(|child| child.machine_types.is_empty())
             && self.list_own_versions().is_some_and(|versions| versions.is_empty())
     }

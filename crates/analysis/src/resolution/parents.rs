@@ -3,20 +3,21 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::resolution::extension::{self, ProfileExtension};
-use crate::base::config::{Operation, ProviderRules, Settings};
-use crate::base::memo::Memo;
-use crate::base::model::cloudprofile::CloudProfile;
+use cpcap_base::config::{Operation, ProviderRules, Settings};
+use cpcap_base::memo::Memo;
+use cpcap_base::model::cloudprofile::CloudProfile;
 
-use crate::analysis::resolution::inherited::InheritedEntries;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::time::Time;
-use crate::base::source::{FileId, Sources};
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::effective;
-use crate::gardener::merge::{self, DroppedVersions, MergeResult, PreviousState};
+use crate::landscape::unreadable_fields::UnreadableFields;
+use crate::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::resolution::extension::{self, ProfileExtension};
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::effective;
+use cpcap_gardener::merge::{self, DroppedVersions, MergeResult, PreviousState};
+
+use crate::resolution::inherited::InheritedEntries;
 
 /// The result of a lookup is small, so that of every child is kept.
 const CACHED_LOOKUPS: usize = 100_000;
@@ -34,7 +35,7 @@ pub struct ParentProfile<'a> {
     pub vocabulary: Vocabulary<'a>,
     /// The decoded `providerConfig`, if provider rules apply.
     pub provided: Option<ProfileExtension<'a>>,
-    pub(crate) inherited: Arc<InheritedEntries<'a>>,
+    pub inherited: Arc<InheritedEntries<'a>>,
 }
 
 impl<'a> ParentProfile<'a> {
@@ -46,7 +47,7 @@ impl<'a> ParentProfile<'a> {
 
     /// The parent's unreadable fields.
     #[must_use]
-    pub(crate) fn unread(&self) -> UnreadableFields {
+    pub fn unread(&self) -> UnreadableFields {
         extension::unreadable_profile_fields(self.item, self.provided.as_ref())
     }
 
@@ -139,7 +140,8 @@ impl<'a> ParentIndex<'a> {
     /// Decodes a profile's `providerConfig` if the provider is supported. A child uses its parent's
     /// provider.
     #[must_use]
-    pub(crate) fn provided(
+    #[doc(hidden)]
+    pub fn provided(
         &self,
         item: &'a DecodedObject<'a>,
         sources: &Sources,
@@ -157,7 +159,8 @@ impl<'a> ParentIndex<'a> {
 
     /// The first CloudProfile with each name, for suggesting corrections.
     #[must_use]
-    pub(crate) fn profiles(&self) -> &BTreeMap<&'a str, &'a DecodedObject<'a>> {
+    #[doc(hidden)]
+    pub fn profiles(&self) -> &BTreeMap<&'a str, &'a DecodedObject<'a>> {
         &self.profiles
     }
 
@@ -266,7 +269,7 @@ impl<'a> DefaultedChild<'a> {
     /// Prepares a profile for the configured operation. Also returns the stored spec `old`,
     /// defaulted.
     #[must_use]
-    pub(crate) fn for_run(
+    pub fn for_run(
         profile: CloudProfile<'a>,
         old: Option<&CloudProfile<'a>>,
         settings: &Settings,

@@ -2,17 +2,17 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::{Landscape, ParsedFile};
-use crate::analysis::neighbors::object::{
+use crate::landscape::{Landscape, ParsedFile};
+use crate::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, PROJECT, SECRET_BINDING, SHOOT, list_objects, literal,
 };
-use crate::analysis::neighbors::references::ShootReference;
+use crate::neighbors::references::ShootReference;
 
 const PROJECT_LABEL: &str = "project.gardener.cloud/name";
 
 /// What the input shows about projects.
 #[derive(Debug, Default)]
-pub(crate) struct ProjectFacts<'a> {
+pub struct ProjectFacts<'a> {
     /// By namespace.
     names: HashMap<&'a str, &'a str>,
     /// The first Quota of each binding, by kind, namespace and name.
@@ -20,13 +20,13 @@ pub(crate) struct ProjectFacts<'a> {
 }
 
 impl<'a> ProjectFacts<'a> {
-    pub(crate) fn new(landscapes: &[&'a Landscape<'a>]) -> Self {
+    pub fn new(landscapes: &[&'a Landscape<'a>]) -> Self {
         let files = landscapes.iter().flat_map(|landscape| landscape.files());
         Self::from_files(files.copied())
     }
 
     /// If a namespace has several names, the shortest is kept: it rejects the fewest Shoots.
-    pub(crate) fn from_files(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
+    pub fn from_files(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
         let mut facts = Self::default();
         for object in files.flat_map(list_objects) {
             if let Some((namespace, name)) = read_project(object) {
@@ -48,12 +48,12 @@ impl<'a> ProjectFacts<'a> {
         facts
     }
 
-    pub(crate) fn find(&self, namespace: &str) -> Option<&'a str> {
+    pub fn find(&self, namespace: &str) -> Option<&'a str> {
         self.names.get(namespace).copied()
     }
 
     /// Returns the name of a Quota that the binding of a Shoot lists.
-    pub(crate) fn find_quota(&self, shoot: InputObject<'a>) -> Option<&'a str> {
+    pub fn find_quota(&self, shoot: InputObject<'a>) -> Option<&'a str> {
         let references = [ShootReference::SECRET_BINDING, ShootReference::CREDENTIALS_BINDING];
         references.iter().filter(|_| !self.quotas.is_empty()).find_map(|reference| {
             let name = literal(shoot.get(reference.path))?;
@@ -82,7 +82,7 @@ fn read_project(object: InputObject<'_>) -> Option<(&str, &str)> {
 }
 
 /// Reads the project's name from the technical ID of a Shoot, `shoot--PROJECT--NAME`.
-pub(crate) fn read_project_name(shoot: InputObject<'_>) -> Option<&str> {
+pub fn read_project_name(shoot: InputObject<'_>) -> Option<&str> {
     let id = shoot.get("status.technicalID").string().value;
     let rest = id.strip_circumfix("shoot--", shoot.name)?;
     rest.strip_suffix("--").filter(|name| !name.is_empty())

@@ -2,14 +2,15 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::parents::{NearestCandidates, find_nearest};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Sources};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{FileId, Sources};
+
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::parents::{NearestCandidates, find_nearest};
 
 /// An index of profiles by kind, namespace and name.
 #[derive(Clone, Debug)]
-pub(crate) struct ProfileIndex<'a> {
+pub struct ProfileIndex<'a> {
     sources: &'a Sources,
     by_name: HashMap<(ObjectKind, &'a str, &'a str), Vec<IndexedProfile>>,
 }
@@ -23,7 +24,6 @@ struct IndexedProfile {
 
 impl<'a> ProfileIndex<'a> {
     /// Indexes the profiles in `items`. Lookups return positions in that sequence.
-    #[must_use]
     pub(crate) fn new(
         items: impl Iterator<Item = &'a DecodedObject<'a>>,
         sources: &'a Sources,
@@ -46,26 +46,23 @@ impl<'a> ProfileIndex<'a> {
     }
 
     /// Whether any two profiles share a name.
-    #[must_use]
     pub(crate) fn has_duplicate_names(&self) -> bool {
         self.by_name.values().any(|profiles| profiles.len() > 1)
     }
 
     /// The position of the nearest profile that matches an object's reference.
     #[must_use]
-    pub(crate) fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
+    pub fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
         self.find_nearest_profile(item).map(|nearest| nearest.best.position)
     }
 
     /// Whether several matching profiles are equally near.
-    #[must_use]
     pub(crate) fn is_tied(&self, item: &DecodedObject<'a>) -> bool {
         let nearest = self.find_nearest_profile(item);
         nearest.is_some_and(|nearest| !nearest.tied.is_empty())
     }
 
     /// The positions of all equally near matches.
-    #[must_use]
     pub(crate) fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let nearest = self.find_nearest_profile(item).into_iter();
         let profiles =
@@ -81,7 +78,7 @@ impl<'a> ProfileIndex<'a> {
     }
 
     /// The positions of all matches at any distance. Empty unless there are several.
-    pub(crate) fn candidates_with_same_name(
+    pub fn candidates_with_same_name(
         &self,
         item: &DecodedObject<'a>,
     ) -> impl Iterator<Item = usize> {
@@ -112,7 +109,6 @@ impl<'a> ProfileIndex<'a> {
 }
 
 /// The file in `candidates` that is nearest to `from`, and so in its landscape. The first wins a tie.
-#[must_use]
 pub(crate) fn nearest_file(
     from: FileId,
     candidates: &[FileId],
@@ -123,7 +119,6 @@ pub(crate) fn nearest_file(
 
 /// Whether a profile's landscape has any Shoots, regardless of which profile they use. Shoots with
 /// a missing profile do not count: they suggest that the input is incomplete.
-#[must_use]
 pub(crate) fn has_shoots<'a>(
     profile: &DecodedObject<'a>,
     items: &[&'a DecodedObject<'a>],
@@ -137,7 +132,7 @@ pub(crate) fn has_shoots<'a>(
 }
 
 /// The Shoots in a profile's landscape: those that are not nearer to another profile with its name.
-pub(crate) fn shoots_near<'i, 'a>(
+pub fn shoots_near<'i, 'a>(
     profile: &'i DecodedObject<'a>,
     items: &'i [&'a DecodedObject<'a>],
     sources: &'i Sources,
@@ -156,7 +151,7 @@ pub(crate) fn shoots_near<'i, 'a>(
 
 /// Whether a Shoot refers to a profile by its kind and name.
 #[must_use]
-pub(crate) fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>) -> bool {
+pub fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>) -> bool {
     let ObjectSpec::Shoot(reference) = &shoot.body else {
         return false;
     };

@@ -1,22 +1,22 @@
 //! Computes `status.cloudProfileSpec` of a NamespacedCloudProfile, as its controller does.
 
+use cpcap_base::config::Settings;
+use cpcap_base::model::canonical::SerializationPurpose;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::object::API_VERSION;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_base::yaml::NodeId;
+use cpcap_gardener::merge::{self, DroppedVersions, ProfileOverrides};
+use cpcap_gardener::provider;
+use cpcap_gardener::provider::merge::ShareValue;
+use cpcap_gardener::provider::part::Webhook;
 use serde_json::{Map, Value as Json, json};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::{
+use crate::landscape::DecodedObject;
+use crate::resolution::extension::ProfileExtension;
+use crate::resolution::parents::{
     DefaultedChild, MergedChild, ParentIndex, ParentMatch, ParentProfile,
 };
-use crate::base::config::Settings;
-use crate::base::model::canonical::SerializationPurpose;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::object::API_VERSION;
-use crate::base::source::{FileId, Sources};
-use crate::base::yaml::NodeId;
-use crate::gardener::merge::{self, DroppedVersions, ProfileOverrides};
-use crate::gardener::provider;
-use crate::gardener::provider::merge::ShareValue;
-use crate::gardener::provider::part::Webhook;
 
 /// A NamespacedCloudProfile and its merged spec.
 #[derive(Debug)]
@@ -49,42 +49,6 @@ pub enum RenderError {
 
 /// Renders a NamespacedCloudProfile. `stored` is the object that it updates, if any.
 ///
-/// ```
-/// use cpcap::config::{ProviderRules, Settings};
-/// use cpcap::landscape::{InputFile, Landscape, parse_files};
-/// use cpcap::model::time::Time;
-/// use cpcap::resolution::parents::{ParentIndex, as_namespaced};
-/// use cpcap::resolution::rendered::{RenderShape, render};
-/// use cpcap::source::{Source, Sources};
-///
-/// let text = "\
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: CloudProfile
-/// metadata: {name: gcp}
-/// spec: {type: gcp, regions: [{name: europe-west1}]}
-/// ---
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: NamespacedCloudProfile
-/// metadata: {name: ours, namespace: garden-a}
-/// spec:
-///   parent: {kind: CloudProfile, name: gcp}
-///   machineTypes: [{name: large, cpu: \"8\", gpu: \"0\", memory: 32Gi}]
-/// ";
-/// let mut sources = Sources::default();
-/// let file = sources.add(Source::new("profiles.yaml", text));
-/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
-/// let landscape = Landscape::new(&files);
-/// let context = Landscape::default();
-/// let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
-/// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-///
-/// let item = &landscape.items[1];
-/// let rendered = render(item, as_namespaced(item).unwrap(), None, &parents, &sources, &settings).unwrap();
-/// let profile = rendered.value(RenderShape::CloudProfile);
-/// assert_eq!(profile["spec"]["regions"][0]["name"], "europe-west1");
-/// assert_eq!(profile["spec"]["machineTypes"][0]["name"], "large");
-/// ```
-///
 /// # Errors
 /// Fails if the parent is missing or either object has a syntax error.
 pub fn render<'p, 'a>(
@@ -99,11 +63,11 @@ pub fn render<'p, 'a>(
 }
 
 /// Like [`ShareValue`], with the parent that has the node.
-pub(crate) type ShareInherited<'s, 'a> =
+pub type ShareInherited<'s, 'a> =
     &'s dyn Fn(&'a DecodedObject<'a>, NodeId, &dyn Fn() -> Json) -> Json;
 
 /// Like [`render`], and passes what is inherited of `providerConfig` through `share`.
-pub(crate) fn render_sharing<'p, 'a>(
+pub fn render_sharing<'p, 'a>(
     (item, child): (&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>),
     stored: Option<&NamespacedCloudProfile<'a>>,
     parents: &'p ParentIndex<'a>,
@@ -199,7 +163,7 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
     }
 
     /// Like [`Self::value`], but moves `spec` into the result.
-    pub(crate) fn take_value(&mut self, shape: RenderShape) -> Json {
+    pub fn take_value(&mut self, shape: RenderShape) -> Json {
         let spec = std::mem::take(&mut self.spec);
         self.wrap_spec(shape, spec)
     }
@@ -240,7 +204,7 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
 
     /// The differences between the merged spec and the parent.
     #[must_use]
-    pub(crate) fn changes(&self) -> ProfileOverrides {
+    pub fn changes(&self) -> ProfileOverrides {
         let alone =
             merge::render_alone(&merge::alone(&self.parent.profile), self.parent.item.raw());
         let kubernetes =

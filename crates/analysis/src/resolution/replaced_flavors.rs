@@ -1,10 +1,10 @@
 //! Finds the image versions whose written flavors the provider's webhook replaces with other ones.
 
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::gardener::capability::{BitLayout, CapabilityRow};
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_gardener::capability::{BitLayout, CapabilityRow};
 
 /// Compares a version as it is written with the one that the webhook makes of it.
-pub(crate) fn has_replaced_flavors<'t>(
+pub fn has_replaced_flavors<'t>(
     layout: &BitLayout<'t>,
     before: &MachineImageVersion<'t>,
     after: &MachineImageVersion<'t>,

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
-use crate::analysis::resolution::references::ProfileIndex;
-use crate::base::config::Preview;
-use crate::base::model::object::ObjectKind;
-use crate::gardener::matching::Matcher;
+use cpcap_base::config::Preview;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_gardener::matching::Matcher;
+
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::effective_profile::{EffectiveProfile, MissingParent};
+use crate::resolution::references::ProfileIndex;
 
 /// Maps Shoots to their effective profiles.
 #[derive(Debug)]
@@ -21,11 +22,10 @@ pub struct ShootProfiles<'a> {
 }
 
 /// Effective profiles and their compatibility matchers, by profile index.
-pub(crate) type ProfileMatchers<'r, 'a> =
-    BTreeMap<usize, (&'r EffectiveProfile<'a>, Matcher<'r, 'a>)>;
+pub type ProfileMatchers<'r, 'a> = BTreeMap<usize, (&'r EffectiveProfile<'a>, Matcher<'r, 'a>)>;
 
 /// An effective profile that is shared with the snapshot's cache.
-pub(crate) type SharedProfile<'a> = Arc<Result<EffectiveProfile<'a>, MissingParent<'a>>>;
+pub type SharedProfile<'a> = Arc<Result<EffectiveProfile<'a>, MissingParent<'a>>>;
 
 impl<'a> ShootProfiles<'a> {
     pub(crate) fn build(
@@ -65,7 +65,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// Builds a matcher for each profile.
     #[must_use]
-    pub(crate) fn matchers(&self, preview: Preview) -> ProfileMatchers<'_, 'a> {
+    pub fn matchers(&self, preview: Preview) -> ProfileMatchers<'_, 'a> {
         self.profiles()
             .map(|(position, profile)| (position, (profile, profile.matcher(preview))))
             .collect()
@@ -73,7 +73,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// A Shoot's profile and its index, or `None` if it is not in the input.
     #[must_use]
-    pub(crate) fn of(
+    pub fn of(
         &self,
         shoot: &DecodedObject<'a>,
     ) -> Option<(usize, &Result<EffectiveProfile<'a>, MissingParent<'a>>)> {
@@ -82,13 +82,13 @@ impl<'a> ShootProfiles<'a> {
     }
 
     /// The index of a Shoot's profile, whether or not that is resolved.
-    pub(crate) fn position_of(&self, shoot: &DecodedObject<'a>) -> Option<usize> {
+    pub fn position_of(&self, shoot: &DecodedObject<'a>) -> Option<usize> {
         self.index.referred_by(shoot)
     }
 
     /// Finds a profile by kind and name in any namespace.
     #[must_use]
-    pub(crate) fn anywhere(&self, kind: ObjectKind, name: &str) -> Option<&'a DecodedObject<'a>> {
+    pub fn anywhere(&self, kind: ObjectKind, name: &str) -> Option<&'a DecodedObject<'a>> {
         self.named
             .range((kind, name, "")..)
             .next()
@@ -98,7 +98,7 @@ impl<'a> ShootProfiles<'a> {
 
     /// The first profile with this kind and name that is visible from `namespace`.
     #[must_use]
-    pub(crate) fn named(
+    pub fn named(
         &self,
         kind: ObjectKind,
         name: &str,
@@ -115,7 +115,7 @@ impl<'a> ShootProfiles<'a> {
     }
 
     /// The names of the profiles of a kind that are visible from `namespace`.
-    pub(crate) fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
+    pub fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
         let by_kind = self
             .named
             .range((kind, "", "")..)
@@ -126,12 +126,12 @@ impl<'a> ShootProfiles<'a> {
 
     /// Whether several profiles that match a Shoot's reference are equally near.
     #[must_use]
-    pub(crate) fn is_tied(&self, shoot: &DecodedObject<'a>) -> bool {
+    pub fn is_tied(&self, shoot: &DecodedObject<'a>) -> bool {
         self.index.is_tied(shoot)
     }
 
     /// All profiles that match a Shoot's reference. Empty unless there are several.
-    pub(crate) fn candidates_with_same_name(
+    pub fn candidates_with_same_name(
         &self,
         shoot: &DecodedObject<'a>,
     ) -> impl Iterator<Item = &'a DecodedObject<'a>> {

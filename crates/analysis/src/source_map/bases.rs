@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileId, Place, Span};
+
 use super::SourceMap;
-use crate::analysis::landscape::kustomize::{is_kustomization, listed_patches, normalize_path};
-use crate::analysis::probes::markers::identify_object;
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Place, Span};
+use crate::landscape::kustomize::{is_kustomization, listed_patches, normalize_path};
+use crate::probes::markers::identify_object;
 
 impl SourceMap<'_> {
     /// Returns the start of the manifest that becomes the object of a finding, unless several may.

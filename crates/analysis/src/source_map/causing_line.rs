@@ -1,13 +1,14 @@
 //! Finds the changed line that causes a finding at a line which did not change.
 
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileChange, FileId, Place};
+
 use super::SourceMap;
-use crate::analysis::probes::markers::identify_object;
-use crate::base::finding::Finding;
-use crate::base::source::{FileChange, FileId, Place};
+use crate::probes::markers::identify_object;
 
 impl SourceMap<'_> {
     /// Returns the line of the diff at which to annotate a traced finding that the change causes.
-    pub(crate) fn find_causing_line(&self, finding: &Finding) -> Option<Place> {
+    pub fn find_causing_line(&self, finding: &Finding) -> Option<Place> {
         let related = finding.related.iter().map(|label| label.place);
         let mut places = std::iter::once(finding.place).chain(related);
         places

@@ -1,7 +1,7 @@
 //! The lines of a file that a change edits.
 
-use crate::base::line_diff::{Hunk, list_hunks};
-use crate::base::source::{FileChange, FileId, Source, Sources, Span};
+use cpcap_base::line_diff::{Hunk, list_hunks};
+use cpcap_base::source::{FileChange, FileId, Source, Sources, Span};
 
 pub(super) struct ChangedLines<'s> {
     source: &'s Source,
@@ -80,7 +80,7 @@ impl<'s> ChangedLines<'s> {
     }
 }
 
-pub(crate) fn compare_sources(old: &Source, new: &Source) -> Vec<Hunk> {
+pub fn compare_sources(old: &Source, new: &Source) -> Vec<Hunk> {
     list_hunks(&list_lines(old), &list_lines(new))
 }
 

@@ -1,14 +1,15 @@
 //! Shows the patch or the template that distorts correct values.
 
+use cpcap_base::finding::Finding;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::source::Place;
+use cpcap_base::yaml::NodeValue;
+
 use super::SourceMap;
 use super::operations::{find_operation, is_index};
 use super::trials::Effort;
-use crate::analysis::embedded::string_field;
-use crate::analysis::probes::is_list_field;
-use crate::base::finding::Finding;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::source::Place;
-use crate::base::yaml::NodeValue;
+use crate::embedded::string_field;
+use crate::probes::is_list_field;
 
 impl SourceMap<'_> {
     /// Moves a finding about a list to the `path` of the operation at its origin, if that lacks `/-`.

@@ -2,15 +2,16 @@
 
 use std::path::Path;
 
+use cpcap_base::source::{FileChange, Place};
+
 use super::rendered_value::QUOTES;
 use super::{Reach, SourceMap, rate_field};
-use crate::analysis::landscape::kustomize::{find_directory, join_paths, normalize_path};
-use crate::base::source::{FileChange, Place};
+use crate::landscape::kustomize::{find_directory, join_paths, normalize_path};
 
 impl SourceMap<'_> {
     /// Returns the line at which `object` drops its part of an entry that another object has too,
     /// such as the parent profile or the stored Shoot. `entry` is the name in that object.
-    pub(crate) fn locate_dropped_entry(&self, object: Place, entry: Place) -> Option<Place> {
+    pub fn locate_dropped_entry(&self, object: Place, entry: Place) -> Option<Place> {
         let manifest = object.file;
         let FileChange::After { old } = self.sources.change_of(manifest)? else {
             return None;
@@ -34,7 +35,7 @@ impl SourceMap<'_> {
     }
 
     /// Returns the line at which the change edits one of `fields` in `object`.
-    pub(crate) fn locate_field_edit(&self, object: Place, fields: &[&str]) -> Option<Place> {
+    pub fn locate_field_edit(&self, object: Place, fields: &[&str]) -> Option<Place> {
         let FileChange::After { old } = self.sources.change_of(object.file)? else {
             return None;
         };

@@ -2,16 +2,16 @@
 
 use std::ops::Range;
 
+use cpcap_base::finding::{ErrorType, Finding};
+use cpcap_base::source::{Source, Span};
+use cpcap_base::yaml::NodeValue;
 use serde_json::Value;
 
 use super::SourceMap;
 use super::trials::Effort;
-use crate::analysis::messages::quoted_unique_list;
-use crate::analysis::neighbors::object::CONFIG_MAP;
-use crate::analysis::template_outline::TemplateOutline;
-use crate::base::finding::{ErrorType, Finding};
-use crate::base::source::{Source, Span};
-use crate::base::yaml::NodeValue;
+use crate::messages::quoted_unique_list;
+use crate::neighbors::object::CONFIG_MAP;
+use crate::template_outline::TemplateOutline;
 
 impl SourceMap<'_> {
     /// Returns the help for a finding about such an entry.

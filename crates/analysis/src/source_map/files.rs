@@ -3,15 +3,16 @@
 use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
+use cpcap_base::memo::Memo;
+use cpcap_base::source::{FileChange, FileId, Place, Sources};
+use cpcap_base::yaml::{self, Tree, YamlDocument};
+
 use super::changed_lines::ChangedLines;
 use super::index::SourceIndex;
 use super::lost_entries::RenderingEntries;
 use super::overlays::OverlayGraph;
 use super::rendered_value::{RenderedValue, Word};
 use super::value_edits::{EditedValue, find_edited_values};
-use crate::base::memo::Memo;
-use crate::base::source::{FileChange, FileId, Place, Sources};
-use crate::base::yaml::{self, Tree, YamlDocument};
 
 /// With more inputs than this, the manifests of other objects are not searched.
 const MAX_INPUTS: usize = 32;

@@ -5,16 +5,17 @@
 
 use std::cmp::Reverse;
 
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Place};
+
 use super::index::{ContextFit, SourceIndex};
 use super::rendered_value::{RenderedValue, Word};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place};
 
 pub(super) const SAME_KEY_SCORE: i32 = 4;
 
 /// A source scalar that has the text of a rendered one.
 #[derive(Clone, Copy)]
-pub(crate) struct Guess {
+pub struct Guess {
     pub place: Place,
     pub(super) is_edited: bool,
     pub(super) has_same_key: bool,
@@ -28,12 +29,12 @@ impl Guess {
     }
 
     /// Whether the object and the list items around it can be those around the rendered value.
-    pub(crate) fn is_plausible(self) -> bool {
+    pub fn is_plausible(self) -> bool {
         !self.fit.is_in_other_kind && !self.fit.is_in_other_item
     }
 
     /// Higher is more likely. If a change edits the value, its origin is on a changed line.
-    pub(crate) fn rank(self, is_edited: bool) -> impl Ord + Copy {
+    pub fn rank(self, is_edited: bool) -> impl Ord + Copy {
         let score = self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key);
         (self.is_plausible(), is_edited && self.is_edited, score)
     }
@@ -71,17 +72,17 @@ pub(super) fn rank_guesses(by_file: impl Iterator<Item = Vec<Guess>>) -> Vec<Gue
 }
 
 /// The inputs of a renderer, with the edits made so far.
-pub(crate) struct EditedInputs {
+pub struct EditedInputs {
     indexes: Vec<(FileId, SourceIndex)>,
 }
 
 impl EditedInputs {
-    pub(crate) fn new<'t>(texts: impl Iterator<Item = (FileId, &'t str)>) -> Self {
+    pub fn new<'t>(texts: impl Iterator<Item = (FileId, &'t str)>) -> Self {
         Self { indexes: texts.map(|(file, text)| (file, SourceIndex::new(text, None))).collect() }
     }
 
     /// Lists the possible origins of a key or value, most likely first.
-    pub(crate) fn list_guesses(&self, value: &RenderedValue<'_>) -> Vec<Guess> {
+    pub fn list_guesses(&self, value: &RenderedValue<'_>) -> Vec<Guess> {
         rank_guesses(self.indexes.iter().map(|(file, index)| list_in_file(*file, index, value)))
     }
 }

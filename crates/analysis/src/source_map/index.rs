@@ -3,11 +3,12 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
+
 use super::changed_lines::ChangedLines;
 use super::rendered_value::{RenderedValue, Word, find_identity};
-use crate::analysis::embedded::string_field;
-use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
+use crate::embedded::string_field;
 
 /// With more candidates than this, only those near a matching name are rated.
 const MAX_CANDIDATES: usize = 128;

@@ -3,19 +3,20 @@
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
+use cpcap_base::finding::Finding;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{FileChange, Place};
+use cpcap_base::yaml::{self, NodeId, Tree, YamlDocument};
+
 use super::SourceMap;
 use super::operations::is_index;
 use super::rendered_value::{QUOTES, find_identity};
-use crate::analysis::embedded::string_field;
-use crate::analysis::messages::quoted;
-use crate::analysis::probes::markers::render_marked_strings;
-use crate::analysis::probes::question::read_output;
-use crate::analysis::probes::texts::{DataText, ParsedData, parse_data};
-use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileChange, Place};
-use crate::base::yaml::{self, NodeId, Tree, YamlDocument};
+use crate::embedded::string_field;
+use crate::messages::quoted;
+use crate::probes::markers::render_marked_strings;
+use crate::probes::question::read_output;
+use crate::probes::texts::{DataText, ParsedData, parse_data};
 
 /// The fields of a profile that only refer to its entries.
 const REFERENCES: [&str; 4] =
@@ -61,7 +62,7 @@ impl SourceMap<'_> {
 
     /// Says why the profile of `object` lacks the entry `name`. If neither that nor a `related` place
     /// is rendered with the profile, any rendering of it counts.
-    pub(crate) fn explain_loss(
+    pub fn explain_loss(
         &self,
         object: Place,
         related: impl Iterator<Item = Place>,

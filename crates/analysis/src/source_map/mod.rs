@@ -32,19 +32,19 @@ mod wrapper;
 
 use std::cmp::Reverse;
 
-use crate::base::finding::Finding;
-use crate::base::source::{Embedding, FileChange, FileId, Place, Sources};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{Embedding, FileChange, FileId, Place, Sources};
 
-pub(crate) use changed_lines::compare_sources;
+pub use changed_lines::compare_sources;
 use files::FileCache;
-pub(crate) use guesses::{EditedInputs, Guess};
+pub use guesses::{EditedInputs, Guess};
 use origins::{OriginSearch, start_of};
-pub(crate) use rendered_value::{RenderedValue, find_identity};
+pub use rendered_value::{RenderedValue, find_identity};
 use rendered_value::{find_scalar_value, list_enclosures};
-pub(crate) use source_fixes::SourceFix;
+pub use source_fixes::SourceFix;
 use value_edits::{EditedValue, Extent};
 
-pub(crate) struct SourceMap<'s> {
+pub struct SourceMap<'s> {
     sources: &'s Sources,
     files: FileCache<'s>,
     /// Whether a location without an origin moves to the start of its template or kustomization.
@@ -53,7 +53,7 @@ pub(crate) struct SourceMap<'s> {
 
 /// How far from a location an edit is searched for.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Reach {
+pub enum Reach {
     /// In the entry that the location names, and among the requested fields of its list item.
     Entry,
     /// Also around it, if there is only one. An edit to a profile affects its other entries.
@@ -61,17 +61,17 @@ pub(crate) enum Reach {
 }
 
 impl<'s> SourceMap<'s> {
-    pub(crate) fn new(sources: &'s Sources) -> Self {
+    pub fn new(sources: &'s Sources) -> Self {
         Self { sources, files: FileCache::new(sources), needs_file: sources.has_revisions() }
     }
 
     /// Leaves no location in rendered text, because CI services can annotate only files.
-    pub(crate) fn for_annotations(sources: &'s Sources) -> Self {
+    pub fn for_annotations(sources: &'s Sources) -> Self {
         Self { needs_file: true, ..Self::new(sources) }
     }
 
     /// Returns the origin of a rendered key or value, in the same revision if it is in the base.
-    pub(crate) fn trace(&self, place: Place) -> Option<Place> {
+    pub fn trace(&self, place: Place) -> Option<Place> {
         if let Some(outer) = self.unwrap_inline(place) {
             return self.trace(outer).or(Some(outer));
         }
@@ -81,13 +81,13 @@ impl<'s> SourceMap<'s> {
 
     /// Returns the changed source line that a location stands for, or else its origin. If the entry
     /// at `place` has several edits, the one to the earliest of `fields` is chosen.
-    pub(crate) fn locate_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Place {
+    pub fn locate_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Place {
         let edit = self.find_edit(place, fields, reach);
         edit.or_else(|| self.trace(place)).unwrap_or(place)
     }
 
     /// Returns the line of the new revision at which something of the base is removed or replaced.
-    pub(crate) fn locate_removal(&self, old: Place) -> Option<Place> {
+    pub fn locate_removal(&self, old: Place) -> Option<Place> {
         let old = self.find_outer(old);
         let change = self.sources.change_of(old.file)?;
         if !change.is_in_base() {

@@ -1,12 +1,13 @@
 //! Finds the operation of a JSON patch that sets, removes or misses a field. No marker shows that,
 //! because the operation has the field in its `path`.
 
+use cpcap_base::finding::Finding;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Place, Span};
+use cpcap_base::yaml::{NodeId, Tree};
+
 use super::SourceMap;
-use crate::analysis::embedded::string_field;
-use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{NodeId, Tree};
+use crate::embedded::string_field;
 
 impl SourceMap<'_> {
     /// Returns the only operation that sets the field at `place` to its rendered value: its `path` for a

@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
+use cpcap_base::source::rendering::{DataExtent, DataFile};
+use cpcap_base::source::{FileChange, FileId, Place, Source, Span};
+
 use super::files::FileCache;
 use super::guesses::{Guess, SAME_KEY_SCORE, list_in_file, rank_guesses};
 use super::index::SourceScalar;
 use super::rendered_value::{QUOTES, RenderedValue, Word};
-use crate::base::source::rendering::{DataExtent, DataFile};
-use crate::base::source::{FileChange, FileId, Place, Source, Span};
 
 /// Shorter values are too common to be recognized under a different key, or as part of another.
 const MIN_DISTINCTIVE_LENGTH: usize = 5;

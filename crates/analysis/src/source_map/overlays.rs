@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use crate::analysis::landscape::kustomize::{find_directory, join_paths, normalize_path};
-use crate::base::model::cursor::Cursor;
-use crate::base::source::{FileId, Sources};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::source::{FileId, Sources};
+
+use crate::landscape::kustomize::{find_directory, join_paths, normalize_path};
 
 /// Kustomizations that are nested more deeply are not searched.
 const MAX_DEPTH: usize = 32;

@@ -2,8 +2,9 @@
 //!
 //! No input has the new text yet, so an input that resembles it belongs to something else.
 
+use cpcap_base::source::{FileId, Place};
+
 use super::{SourceMap, covers};
-use crate::base::source::{FileId, Place};
 
 impl SourceMap<'_> {
     /// Returns the origin of the value that the edit replaces, or of the entry or list that it extends.

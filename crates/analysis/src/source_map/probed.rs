@@ -5,12 +5,13 @@
 
 use std::collections::VecDeque;
 
+use cpcap_base::source::rendering::{MarkedObject, MarkedOutput};
+use cpcap_base::source::{FileId, Place, Span};
+use cpcap_base::yaml::{NodeId, NodeValue, Tree, TreeStep};
+
 use super::SourceMap;
-use crate::analysis::embedded::string_field;
-use crate::analysis::probes::markers::{identify_object, render_marked_strings};
-use crate::base::source::rendering::{MarkedObject, MarkedOutput};
-use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
+use crate::embedded::string_field;
+use crate::probes::markers::{identify_object, render_marked_strings};
 
 /// The number of nodes below a map or list that are asked for its origin.
 const MAX_WITNESSES: usize = 64;

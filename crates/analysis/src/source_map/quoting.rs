@@ -1,10 +1,11 @@
 //! A Helm template decides whether a value is rendered in quotes, whatever the values file has.
 
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Place;
+
 use super::SourceMap;
 use super::rendered_value::QUOTES;
 use super::trials::Effort;
-use crate::base::finding::Finding;
-use crate::base::source::Place;
 
 impl SourceMap<'_> {
     /// Returns the help for a finding that quotes would fix, if they must change in the template.

@@ -1,12 +1,13 @@
 //! Moves a finding from rendered text to the line that the user can edit.
 
+use cpcap_base::finding::{Finding, Fix, Label};
+use cpcap_base::secrets::LocatedValue;
+use cpcap_base::source::{FileId, Place};
+use cpcap_base::yaml::Tree;
+
 use super::origins::start_of;
 use super::trials::{Effort, FindingOrigin, is_about_key};
 use super::{Reach, SourceMap};
-use crate::base::finding::{Finding, Fix, Label};
-use crate::base::secrets::LocatedValue;
-use crate::base::source::{FileId, Place};
-use crate::base::yaml::Tree;
 
 /// Ends the message of a finding whose position no render could test.
 const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
@@ -14,7 +15,7 @@ const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
 impl SourceMap<'_> {
     /// Moves a finding in rendered text to its origin, or else adds the source as a related
     /// location. A finding about a removed entry moves to the place of the removal.
-    pub(crate) fn relocate(&self, finding: &mut Finding) {
+    pub fn relocate(&self, finding: &mut Finding) {
         let place = finding.place;
         let found = self.find_origin(finding);
         let origin = found.map(|origin| origin.place);
@@ -87,7 +88,7 @@ impl SourceMap<'_> {
 
     /// Lists the places whose settings and comments apply to a finding: the line at which it is shown,
     /// its origin if a change shows it at an edit instead, and the manifest that its object is built from.
-    pub(crate) fn list_origins(&self, finding: &Finding) -> Vec<Place> {
+    pub fn list_origins(&self, finding: &Finding) -> Vec<Place> {
         let mut origins = Vec::from_iter(self.find_origin(finding).map(|origin| origin.place));
         origins.extend(self.find_certain_origin(finding));
         origins.extend(self.find_base(finding));
@@ -151,7 +152,7 @@ impl SourceMap<'_> {
     }
 
     /// Returns the line of the values or patch that a finding in rendered text certainly comes from.
-    pub(crate) fn find_certain_origin(&self, finding: &Finding) -> Option<Place> {
+    pub fn find_certain_origin(&self, finding: &Finding) -> Option<Place> {
         self.sources.get(finding.place.file).rendered_from()?;
         let origin =
             self.ask_origin(finding.place, self.name_key(finding), Effort::for_rule(finding));

@@ -2,10 +2,11 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{Place, Span};
+use cpcap_base::yaml::{NodeId, Tree, TreeStep};
+
 use super::overlays::OutputName;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{Place, Span};
-use crate::base::yaml::{NodeId, Tree, TreeStep};
 
 pub(super) const QUOTES: [char; 2] = ['"', '\''];
 
@@ -25,7 +26,7 @@ impl Word {
 }
 
 #[derive(Clone)]
-pub(crate) struct RenderedValue<'t> {
+pub struct RenderedValue<'t> {
     pub(super) text: &'t str,
     pub(super) span: Span,
     pub(super) is_key: bool,
@@ -45,7 +46,7 @@ pub(crate) struct RenderedValue<'t> {
 
 impl<'t> RenderedValue<'t> {
     /// Returns a scalar, or the first scalar of a collection.
-    pub(crate) fn for_node(tree: &'t Tree<'_>, node: NodeId) -> Option<Self> {
+    pub fn for_node(tree: &'t Tree<'_>, node: NodeId) -> Option<Self> {
         Self::list_path(tree, tree.span(node).start).pop()
     }
 
@@ -157,7 +158,7 @@ pub(super) fn find_scalar_value(tree: &Tree<'_>, place: Place) -> Option<Place> 
 }
 
 /// Returns the name or version of a list item.
-pub(crate) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
+pub fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
     let entry = tree.get(item, "name").or_else(|| tree.get(item, "version"))?;
     let is_scalar = !tree.is_collection(entry.value) && !tree.span(entry.value).is_empty();
     is_scalar.then_some(entry.value)

@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_base::finding::{Edit, Finding, Fix};
+use cpcap_base::source::{FileId, Place, Source, Span};
+use cpcap_base::yaml;
+
 use super::SourceMap;
 use super::rendered_value::QUOTES;
 use super::trials::{Effort, FindingOrigin};
-use crate::analysis::probes::markers::render_marked_strings;
-use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::source::{FileId, Place, Source, Span};
-use crate::base::yaml;
+use crate::probes::markers::render_marked_strings;
 
 /// What a fix may change in the values or in a patch.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct SourceFix {
+pub struct SourceFix {
     pub place: Place,
     /// What replaces the key or value. Without it, the entries of the map or list may change.
     pub text: Option<String>,
@@ -21,7 +22,7 @@ pub(crate) struct SourceFix {
 impl SourceMap<'_> {
     /// Adapts the fix of a finding in the output of a renderer to its origin, and returns what it
     /// changes there. A guess, a template and a computed value get no fix.
-    pub(crate) fn trace_fix(&self, finding: &mut Finding) -> Option<SourceFix> {
+    pub fn trace_fix(&self, finding: &mut Finding) -> Option<SourceFix> {
         let place = finding.place;
         finding.fix.as_ref()?;
         let effort = Effort::for_rule(finding);
@@ -45,7 +46,7 @@ impl SourceMap<'_> {
     }
 
     /// Whether the fix of a finding cannot be made at its origin, or would change a correct reference.
-    pub(crate) fn lacks_source_fix(&self, finding: &mut Finding) -> bool {
+    pub fn lacks_source_fix(&self, finding: &mut Finding) -> bool {
         let is_rendered = self.sources.list_renderings(finding.place.file).next().is_some();
         is_rendered && self.trace_fix(finding).is_none()
             || finding.fix.is_some() && self.explain_lost_entry(finding).is_some()
@@ -53,7 +54,7 @@ impl SourceMap<'_> {
 
     /// Lists the origins that another object may use as they are, so that `--fix` leaves them.
     /// `fixed` has the rendered manifests that get a fix from each origin.
-    pub(crate) fn list_shared(&self, fixed: &BTreeMap<Place, BTreeSet<FileId>>) -> BTreeSet<Place> {
+    pub fn list_shared(&self, fixed: &BTreeMap<Place, BTreeSet<FileId>>) -> BTreeSet<Place> {
         let sources = self.sources;
         let Some(probes) = sources.probes.as_deref() else { return BTreeSet::new() };
         let mut fixed_texts = BTreeSet::new();

@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::rendering::MarkedOutput;
+use cpcap_base::source::{Place, Span};
+use cpcap_base::yaml::Tree;
+
 use super::SourceMap;
 use super::origins::OriginSearch;
 use super::rendered_value::{RenderedValue, find_scalar_value};
-use crate::analysis::probes::markers::render_marked_guesses;
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::rendering::MarkedOutput;
-use crate::base::source::{Place, Span};
-use crate::base::yaml::Tree;
+use crate::probes::markers::render_marked_guesses;
 
 /// A value is tried first, then its key, and then the entry that has it.
 const MAX_LEVELS: usize = 3;
@@ -51,7 +52,7 @@ type Trial = Result<Place, Vec<Place>>;
 impl<'s> SourceMap<'s> {
     /// Tests in one render the keys and the templates that spell out what the `findings` mark. If
     /// that render fails, each finding tests its own guesses later.
-    pub(crate) fn try_together<'f>(&self, findings: impl IntoIterator<Item = &'f Finding>) {
+    pub fn try_together<'f>(&self, findings: impl IntoIterator<Item = &'f Finding>) {
         let mut guesses: BTreeMap<usize, BTreeSet<Place>> = BTreeMap::new();
         for finding in findings {
             if Effort::for_finding(finding) == Effort::Trials

@@ -2,11 +2,12 @@
 //!
 //! A line diff cannot tell which list item an added line belongs to, so this compares the trees.
 
+use cpcap_base::pairing::{PairedMember, number_repeats, pair_by_key};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{MappingEntry, NodeId, NodeValue, Tree, YamlDocument};
+
 use super::rendered_value::find_identity;
-use crate::base::pairing::{PairedMember, number_repeats, pair_by_key};
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::base::yaml::{MappingEntry, NodeId, NodeValue, Tree, YamlDocument};
 
 /// An added, removed or replaced value.
 pub(super) struct EditedValue {

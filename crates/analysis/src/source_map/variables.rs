@@ -1,8 +1,9 @@
 //! Follows a `${NAME}` in a manifest or in values to the line that sets the variable.
 
+use cpcap_base::source::Place;
+
 use super::SourceMap;
 use super::rendered_value::{QUOTES, RenderedValue, find_scalar_value};
-use crate::base::source::Place;
 
 impl SourceMap<'_> {
     /// Returns the only input that gives the variable at `usage` the value at `place`.

@@ -1,8 +1,9 @@
 //! Locates the fields of an embedded manifest in the object that contains it.
 
-use crate::analysis::embedded::{MANAGED_PROFILE, string_field};
-use crate::base::source::Span;
-use crate::base::yaml::{Tree, TreeStep};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{Tree, TreeStep};
+
+use crate::embedded::{MANAGED_PROFILE, string_field};
 
 /// Maps a span in an extracted manifest to the same field of the object at `object` in its wrapper.
 /// A field that the wrapper lacks maps to the nearest enclosing key.

@@ -2,53 +2,29 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::resolution::references::nearest_file;
-use crate::analysis::uses::in_use;
-use crate::analysis::uses::keys::{ShootKey, pending_keys, profile_keys, shoot_keys};
-use crate::analysis::uses::required_fields::{self, RequiredFields};
-use crate::analysis::uses::version_prefixes::{ResolvedPrefixes, is_prefix};
-use crate::analysis::uses::{
+use cpcap_base::config::ProviderRules;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_gardener::merge::replaces_parent_version;
+
+use crate::Snapshot;
+use crate::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::resolution::references::nearest_file;
+use crate::uses::in_use;
+use crate::uses::keys::{ShootKey, pending_keys, profile_keys, shoot_keys};
+use crate::uses::required_fields::{self, RequiredFields};
+use crate::uses::version_prefixes::{ResolvedPrefixes, is_prefix};
+use crate::uses::{
     DanglingReference, EntryKey, EntryKind, EntryPresence, EntryUser, OverrideKind, ProfileShoot,
     ProfileUses, UsageIndex, UsageKind,
 };
-use crate::base::config::ProviderRules;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::gardener::merge::replaces_parent_version;
 
 /// Collects the users of each profile entry. `context` supplies additional profiles and users.
-///
-/// ```
-/// use cpcap::landscape::{InputFile, Landscape, parse_files};
-/// use cpcap::source::{Source, Sources};
-/// use cpcap::uses::collect;
-///
-/// let text = "\
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: CloudProfile
-/// metadata: {name: gcp}
-/// spec: {kubernetes: {versions: [{version: 1.34.2}]}}
-/// ---
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: Shoot
-/// metadata: {name: small, namespace: garden-a}
-/// spec: {cloudProfile: {name: gcp}, kubernetes: {version: 1.34.2}}
-/// ";
-/// let mut sources = Sources::default();
-/// let file = sources.add(Source::new("landscape.yaml", text));
-/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
-/// let landscape = Landscape::new(&files);
-/// let context = Landscape::default();
-/// let uses = collect(&landscape, &context, &sources);
-/// assert_eq!((uses.profiles.len(), uses.profiles[0].shoots.len()), (1, 1));
-/// ```
 #[must_use]
 pub fn collect<'a>(
     selected: &'a Landscape<'a>,
@@ -60,7 +36,7 @@ pub fn collect<'a>(
 
 /// Like [`collect`], but resolves version prefixes as the API server would at `now`.
 #[must_use]
-pub(crate) fn collect_in_full<'a>(
+pub fn collect_in_full<'a>(
     selected: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     sources: &'a Sources,
@@ -72,19 +48,19 @@ pub(crate) fn collect_in_full<'a>(
 
 impl<'a> Snapshot<'a> {
     /// The definite and possible users of all entries. Version prefixes are resolved as of `now`.
-    pub(crate) fn uses(&self, now: Time) -> UsageIndex<'a> {
+    pub fn uses(&self, now: Time) -> UsageIndex<'a> {
         let mut uses = UsageCollector::resolving_prefixes(self, now).finish();
         uses.mark_orphaned_users(self.sources);
         uses
     }
 
     /// The users of all entries, without resolving version prefixes.
-    pub(crate) fn uses_as_written(&self) -> UsageIndex<'a> {
+    pub fn uses_as_written(&self) -> UsageIndex<'a> {
         UsageCollector::new(self, None).finish()
     }
 
     /// Finds only which objects refer to each profile, which saves decoding the Shoots.
-    pub(crate) fn index_references(&self) -> UsageIndex<'a> {
+    pub fn index_references(&self) -> UsageIndex<'a> {
         UsageCollector { records_entries: false, ..UsageCollector::new(self, None) }.finish()
     }
 }

@@ -2,18 +2,18 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::Snapshot;
+use crate::landscape::pairing::ObjectId;
+use crate::landscape::{DecodedObject, ObjectSpec};
 
 /// The Shoots that reference each profile.
 #[derive(Debug, Default)]
-pub(crate) struct ShootsByProfile<'a> {
+pub struct ShootsByProfile<'a> {
     shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>>,
 }
 
 impl<'a> ShootsByProfile<'a> {
-    pub(crate) fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
+    pub fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
         let mut shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = HashMap::new();
         let objects = snapshot.objects();
         for &shoot in objects.iter().filter(|item| matches!(item.body, ObjectSpec::Shoot(_))) {
@@ -26,7 +26,7 @@ impl<'a> ShootsByProfile<'a> {
 
     /// The Shoots that reference `profile` directly, in input order.
     #[must_use]
-    pub(crate) fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
+    pub fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
         self.shoots.get(&profile.object_id()).map_or(&[], Vec::as_slice)
     }
 }

@@ -3,24 +3,23 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::{MergedChild, ParentProfile, as_namespaced};
-use crate::analysis::uses::version_prefixes::{
-    ResolvedPrefixes, is_completed, is_malformed_version,
-};
-use crate::analysis::uses::{ProfileShoot, ProfileUses};
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::cloudprofile::{
     Capability, CloudProfile, ExpirableVersion, MachineImageVersion,
 };
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::model::time::Time;
-use crate::base::release::Behavior;
-use crate::base::revisions::Revisions;
-use crate::base::source::Span;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::shoot::minimum_node_count;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::model::time::Time;
+use cpcap_base::release::Behavior;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::shoot::minimum_node_count;
+
+use crate::landscape::DecodedObject;
+use crate::resolution::parents::{MergedChild, ParentProfile, as_namespaced};
+use crate::uses::version_prefixes::{ResolvedPrefixes, is_completed, is_malformed_version};
+use crate::uses::{ProfileShoot, ProfileUses};
 
 /// A conflict between a profile update and one user.
 #[derive(Clone, Debug)]
@@ -155,7 +154,7 @@ pub fn namespaced_profile_conflicts<'a>(
 
 /// The Shoots and pools whose version becomes unavailable through an update of their
 /// NamespacedCloudProfile. `new` must not have the versions that the API server drops.
-pub(crate) fn unavailable_version_conflicts<'a>(
+pub fn unavailable_version_conflicts<'a>(
     (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
     parent: &ParentProfile<'a>,
     uses: &ProfileUses<'a>,
@@ -202,7 +201,7 @@ pub(crate) fn unavailable_version_conflicts<'a>(
 /// Whether an update must be checked against Shoots: it removes a version, changes the node limit,
 /// or removes a machine type from a profile with capability definitions.
 #[must_use]
-pub(crate) fn depends_on_shoots(
+pub fn depends_on_shoots(
     old: &CloudProfile<'_>,
     new: &CloudProfile<'_>,
     has_capabilities: bool,
@@ -212,7 +211,7 @@ pub(crate) fn depends_on_shoots(
 
 /// Like [`depends_on_shoots`], but ignores the versions that have expired and the machine types that
 /// are unusable in `old`.
-pub(crate) fn withdraws_offer(
+pub fn withdraws_offer(
     old: &CloudProfile<'_>,
     new: &CloudProfile<'_>,
     has_capabilities: bool,
@@ -232,7 +231,7 @@ pub(crate) fn withdraws_offer(
 
 /// Whether a NamespacedCloudProfile removes the override of a version that has expired in its
 /// `merged` profile. The API server rejects that while a Shoot uses the version.
-pub(crate) fn uncovers_expired(
+pub fn uncovers_expired(
     child: Revisions<&CloudProfile<'_>>,
     merged: &CloudProfile<'_>,
     now: Time,
@@ -246,7 +245,7 @@ pub(crate) fn uncovers_expired(
 
 /// Whether an update can conflict with any Shoot or NamespacedCloudProfile. Most updates only add
 /// versions or change dates, and then the users of the profile need not be collected.
-pub(crate) fn may_conflict<'a>(old: &CloudProfile<'a>, new: &CloudProfile<'a>) -> bool {
+pub fn may_conflict<'a>(old: &CloudProfile<'a>, new: &CloudProfile<'a>) -> bool {
     let changes = EntryChanges::new(old, new, true);
     changes.depends_on_shoots()
         || !changes.images.is_empty()
@@ -272,7 +271,7 @@ struct RemovalFilter<'g> {
 
 /// The versions that an update removes, with their locations in the stored object.
 #[derive(Debug)]
-pub(crate) struct RemovedVersions<'a> {
+pub struct RemovedVersions<'a> {
     /// The Kubernetes versions.
     pub kubernetes: BTreeMap<&'a str, Span>,
     /// The image versions, by image name and version.
@@ -282,7 +281,7 @@ pub(crate) struct RemovedVersions<'a> {
 impl<'a> RemovedVersions<'a> {
     /// Finds the removed versions, except previews, which are never selected by default.
     #[must_use]
-    pub(crate) fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
+    pub fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
         let change = EntryChanges::new(old, new, false);
         let mut kubernetes = change.kubernetes;
         let mut images = change.versions;
@@ -304,7 +303,7 @@ impl<'a> RemovedVersions<'a> {
 /// Whether a pool with a partial or omitted image version may have been defaulted to this one. A
 /// version that the profile `lists` verbatim is not a prefix.
 #[must_use]
-pub(crate) fn may_run_image(
+pub fn may_run_image(
     worker: &Worker<'_>,
     (image, version): (&str, &str),
     lists: impl Fn(&str, &str) -> bool,
@@ -320,12 +319,11 @@ pub(crate) fn may_run_image(
 /// Whether a Shoot's control plane may have been defaulted to this version. The API server's in-use
 /// check ignores worker pool versions (`docs/gardener/changes.md#in-use`).
 #[must_use]
-pub(crate) fn may_have_kubernetes(shoot: &Shoot<'_>, version: &str) -> bool {
+pub fn may_have_kubernetes(shoot: &Shoot<'_>, version: &str) -> bool {
     may_complete_to(*shoot.kubernetes_version, version)
 }
 
 /// Whether the control plane or a worker pool may have been defaulted to this version.
-#[must_use]
 pub(crate) fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
     let pool_versions = shoot.workers.iter().filter_map(Worker::kubernetes_version);
     let mut pool_versions = pool_versions.filter(|written| !written.is_empty());
@@ -336,7 +334,7 @@ pub(crate) fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
 /// Whether `written` may have been completed to `version` when the Shoot was stored. Any version
 /// without exactly three components is completed. Both components of `major.minor` must match,
 /// otherwise only the first (shoot.md, "Defaulting by the mutator").
-pub(crate) fn may_complete_to(written: &str, version: &str) -> bool {
+pub fn may_complete_to(written: &str, version: &str) -> bool {
     let [written, version] = [written, version].map(|text| text.trim_prefix('v'));
     let both_of_two = written.split('.').count() == 2;
     let compared = if both_of_two { 2 } else { 1 };
@@ -349,7 +347,7 @@ pub(crate) fn may_complete_to(written: &str, version: &str) -> bool {
 
 /// Whether a Shoot and its pools specify all versions in full, which is the common case.
 #[must_use]
-pub(crate) fn has_full_versions(shoot: &Shoot<'_>) -> bool {
+pub fn has_full_versions(shoot: &Shoot<'_>) -> bool {
     let has_image = |worker: &Worker<'_>| {
         let version = worker.image.and_then(|image| *image.version);
         version.is_some_and(|version| !is_completed(version))

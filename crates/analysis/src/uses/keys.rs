@@ -1,11 +1,12 @@
 //! Extracts entry keys from profiles and Shoots.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::version_prefixes::is_prefix;
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::{Shoot, Worker};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::{Shoot, Worker};
+
+use crate::landscape::DecodedObject;
+use crate::uses::version_prefixes::is_prefix;
+use crate::uses::{EntryKey, EntryKind};
 
 impl<'a> EntryKey<'a> {
     /// The key of any entry but an image version.
@@ -84,10 +85,7 @@ pub(super) fn pending_keys<'a>(
 }
 
 /// Whether a manifest names a version, image or type that its stored Shoot does not use yet.
-pub(crate) fn has_pending_entries<'a>(
-    manifest: &DecodedObject<'a>,
-    stored: &DecodedObject<'a>,
-) -> bool {
+pub fn has_pending_entries<'a>(manifest: &DecodedObject<'a>, stored: &DecodedObject<'a>) -> bool {
     !pending_keys(manifest, stored).is_empty()
 }
 

@@ -2,23 +2,23 @@
 //! describes. The API server rejects the removal of such a version like that of any other in use.
 
 use super::{EntryKey, EntryKind, UsageIndex};
-use crate::analysis::Snapshot;
-use crate::analysis::forecast::{Component, ForecastSubject, Forecaster};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::source::{Sources, Span};
-use crate::gardener::apply::is_exported;
-use crate::gardener::maintenance::Maintenance;
-use crate::gardener::matching::Matcher;
-use crate::gardener::shoot::{self, ProfileAvailability};
+use crate::Snapshot;
+use crate::forecast::{Component, ForecastSubject, Forecaster};
+use crate::landscape::DecodedObject;
+use crate::merged::visit_merged;
+use crate::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Sources, Span};
+use cpcap_gardener::apply::is_exported;
+use cpcap_gardener::maintenance::Maintenance;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::shoot::{self, ProfileAvailability};
 use std::collections::{HashMap, HashSet};
 
 /// The version that a control plane or a worker pool runs once maintenance is done with it.
 #[derive(Clone, Debug)]
-pub(crate) struct MaintenanceTarget {
+pub struct MaintenanceTarget {
     /// The name of the pool, or `None` for the control plane.
     pub pool: Option<String>,
     /// Empty for Kubernetes.
@@ -37,7 +37,7 @@ impl MaintenanceTarget {
     }
 
     /// Locates the written version in a revision of the Shoot, unless that has another one.
-    pub(crate) fn locate_in(&self, shoot: &Shoot<'_>) -> Option<Span> {
+    pub fn locate_in(&self, shoot: &Shoot<'_>) -> Option<Span> {
         let Some(pool) = &self.pool else {
             let version = shoot.kubernetes_version;
             return (*version == self.written).then_some(version.span);
@@ -49,7 +49,7 @@ impl MaintenanceTarget {
 }
 
 /// Whether a Shoot keeps running, and its object does not show which versions it runs.
-pub(crate) fn may_have_been_maintained(shoot: &DecodedObject<'_>, sources: &Sources) -> bool {
+pub fn may_have_been_maintained(shoot: &DecodedObject<'_>, sources: &Sources) -> bool {
     shoot.is_shoot()
         && !shoot.is_stored_state(sources)
         && !shoot.is_create_only(sources)
@@ -57,7 +57,7 @@ pub(crate) fn may_have_been_maintained(shoot: &DecodedObject<'_>, sources: &Sour
 }
 
 /// Returns the targets of each Shoot, under its profile in `snapshot`.
-pub(crate) fn find_maintenance_targets<'a>(
+pub fn find_maintenance_targets<'a>(
     snapshot: &Snapshot<'a>,
     shoots: &[&'a DecodedObject<'a>],
     now: Time,
@@ -124,7 +124,7 @@ fn list_targets<'a>(
 
 impl<'a> UsageIndex<'a> {
     /// Marks the versions to which maintenance has probably moved a Shoot without a live object.
-    pub(crate) fn mark_maintenance_targets(&mut self, snapshot: &Snapshot<'a>, now: Time) {
+    pub fn mark_maintenance_targets(&mut self, snapshot: &Snapshot<'a>, now: Time) {
         let with_live_object: HashSet<_> = snapshot.other_forms().map(DecodedObject::key).collect();
         let mut shoots = snapshot.objects().to_vec();
         shoots.retain(|shoot| {

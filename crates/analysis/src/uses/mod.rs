@@ -1,25 +1,26 @@
 //! Which NamespacedCloudProfiles, Shoots and worker pools in the input use each profile entry.
 
+mod codes;
 mod collect;
-pub(crate) mod dependents;
-pub(crate) mod in_use;
+pub mod dependents;
+pub mod in_use;
 mod keys;
-pub(crate) mod maintenance_targets;
+pub mod maintenance_targets;
 pub(crate) mod orphaned_shoots;
 mod queries;
-pub(crate) mod required_fields;
-pub(crate) mod unchecked;
-pub(crate) mod version_prefixes;
+pub mod required_fields;
+pub mod unchecked;
+pub mod version_prefixes;
 
-pub use collect::collect;
+pub use collect::{collect, collect_in_full};
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::path::FieldPath;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::path::FieldPath;
 
-pub(crate) use collect::collect_in_full;
-pub(crate) use keys::has_pending_entries;
+use crate::landscape::DecodedObject;
+
+pub use keys::has_pending_entries;
 
 /// The known users of all profiles.
 #[derive(Debug, Default)]
@@ -177,7 +178,7 @@ pub enum UsageKind<'a> {
 }
 
 /// The label for a use that does not belong to a worker pool.
-pub(crate) const CONTROL_PLANE: &str = "control plane";
+pub const CONTROL_PLANE: &str = "control plane";
 
 /// The relation of a NamespacedCloudProfile to an entry of its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -259,7 +260,7 @@ impl<'a> ProfileUses<'a> {
 
 /// Names an entry in a message, such as ``Kubernetes version `1.31.4` ``.
 #[must_use]
-pub(crate) fn entry_title(entry: EntryKey<'_>) -> String {
+pub fn entry_title(entry: EntryKey<'_>) -> String {
     match entry.what {
         EntryKind::KubernetesVersion => format!("Kubernetes version `{}`", entry.name),
         EntryKind::MachineImage => format!("image `{}`", entry.name),
@@ -271,7 +272,7 @@ pub(crate) fn entry_title(entry: EntryKey<'_>) -> String {
 
 /// Whether the list that would contain an entry is partly unreadable.
 #[must_use]
-pub(crate) fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
+pub fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
     let list = match entry.what {
         EntryKind::KubernetesVersion => "spec.kubernetes.versions",
         EntryKind::MachineImage | EntryKind::ImageVersion => "spec.machineImages",
@@ -282,7 +283,7 @@ pub(crate) fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
 }
 
 /// All versions in the same list as an entry.
-pub(crate) fn sibling_versions<'p, 't>(
+pub fn sibling_versions<'p, 't>(
     spec: &'p CloudProfile<'t>,
     entry: EntryKey<'_>,
 ) -> Box<dyn Iterator<Item = &'p ExpirableVersion<'t>> + 'p> {

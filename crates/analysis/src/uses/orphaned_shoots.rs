@@ -3,16 +3,16 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::references::{ProfileIndex, nearest_file, shoots_near};
-use crate::analysis::uses::keys::shoot_keys;
-use crate::analysis::uses::{EntryKey, EntryKind, EntryPresence, ProfileUses, UsageIndex};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Sources};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{FileId, Sources};
+
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::references::{ProfileIndex, nearest_file, shoots_near};
+use crate::uses::keys::shoot_keys;
+use crate::uses::{EntryKey, EntryKind, EntryPresence, ProfileUses, UsageIndex};
 
 /// The orphaned Shoots in a profile's landscape that have its provider type and are not being
 /// deleted.
-#[must_use]
 pub(crate) fn find_orphaned_shoots<'a>(
     profile: &DecodedObject<'a>,
     items: &[&'a DecodedObject<'a>],
@@ -63,7 +63,7 @@ pub(super) fn requested_entries<'a>(item: &DecodedObject<'a>) -> Vec<EntryKey<'a
 
 impl<'a> UsageIndex<'a> {
     /// Marks the entries that Shoots with a missing NamespacedCloudProfile may use.
-    pub(crate) fn mark_orphaned_users(&mut self, sources: &Sources) {
+    pub fn mark_orphaned_users(&mut self, sources: &Sources) {
         let mut groups: BTreeMap<(FileId, &'a str), HashSet<EntryKey<'a>>> = BTreeMap::new();
         let kind = ObjectKind::NamespacedCloudProfile.as_str();
         let orphans = self.dangling.iter().filter(|reference| reference.kind == kind);

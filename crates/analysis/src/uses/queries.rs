@@ -1,21 +1,22 @@
 //! Answers which objects use a profile entry. `uses`, `retire`, `diff`, `lint --old` and the
 //! language server all go through these functions, so they agree.
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::references::nearest_file;
-use crate::analysis::uses::in_use::{self, UsageConflict};
-use crate::analysis::uses::required_fields::{self, RequiredFields};
-use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
-use crate::analysis::uses::{EntryKey, EntryUser, ProfileUses, orphaned_shoots};
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::FileId;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::FileId;
+
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::references::nearest_file;
+use crate::uses::in_use::{self, UsageConflict};
+use crate::uses::required_fields::{self, RequiredFields};
+use crate::uses::version_prefixes::ResolvedPrefixes;
+use crate::uses::{EntryKey, EntryUser, ProfileUses, orphaned_shoots};
+use crate::{Snapshot, Uncertainty};
 
 /// The objects that use one profile entry.
 #[derive(Debug)]
-pub(crate) struct EntryUsers<'a> {
+pub struct EntryUsers<'a> {
     /// The NamespacedCloudProfiles, Shoots and worker pools that are known to use it.
     pub definite: Vec<EntryUser<'a>>,
     /// The reasons why there may be more.
@@ -24,7 +25,7 @@ pub(crate) struct EntryUsers<'a> {
 
 impl<'a> Snapshot<'a> {
     /// The definite and possible users of an entry. `profile` comes from [`Self::uses`].
-    pub(crate) fn users_of(&self, profile: &ProfileUses<'a>, key: EntryKey<'a>) -> EntryUsers<'a> {
+    pub fn users_of(&self, profile: &ProfileUses<'a>, key: EntryKey<'a>) -> EntryUsers<'a> {
         let entry = profile.listed(key);
         let mut possible: Vec<Uncertainty<'a>> = self.input_problems();
         possible.retain(Uncertainty::hides_objects);
@@ -53,16 +54,13 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The Shoots whose missing NamespacedCloudProfile may be a child of `profile`.
-    pub(crate) fn orphaned_shoots(
-        &self,
-        profile: &DecodedObject<'a>,
-    ) -> Vec<&'a DecodedObject<'a>> {
+    pub fn orphaned_shoots(&self, profile: &DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
         orphaned_shoots::find_orphaned_shoots(profile, self.objects(), self.index(), self.sources)
     }
 
     /// The objects that may use `profile` but whose reference, or one of `fields`, is unreadable.
     /// Each is paired with its first such field.
-    pub(crate) fn unreadable_users(
+    pub fn unreadable_users(
         &self,
         profile: &DecodedObject<'_>,
         fields: &RequiredFields,
@@ -110,7 +108,7 @@ impl<'a> Snapshot<'a> {
 
     /// Resolves the version prefixes of a profile's Shoots against this revision, the stored one.
     /// `stored_profile` maps the profile and its children to their stored objects.
-    pub(crate) fn stored_versions(
+    pub fn stored_versions(
         &self,
         uses: &ProfileUses<'a>,
         stored_profile: impl Fn(&'a DecodedObject<'a>) -> &'a DecodedObject<'a>,
@@ -125,7 +123,7 @@ impl<'a> Snapshot<'a> {
 
     /// The uses that conflict with updating a profile from `old` to `new`, which is in this revision.
     /// Empty for a NamespacedCloudProfile whose parent is unknown: the parent may have the entries.
-    pub(crate) fn conflicting_uses(
+    pub fn conflicting_uses(
         &self,
         (old, new): (&'a DecodedObject<'a>, &'a DecodedObject<'a>),
         uses: &ProfileUses<'a>,

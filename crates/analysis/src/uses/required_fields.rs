@@ -3,19 +3,19 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_base::model::spelling::differs_by_one_typo;
+use cpcap_base::source::Place;
+use cpcap_base::yaml::NodeId;
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::relevant_fields;
-use crate::analysis::uses::EntryKind;
-use crate::analysis::uses::version_prefixes::{is_malformed_image_version, is_malformed_version};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::shape::ShapeKind;
-use crate::base::model::spelling::differs_by_one_typo;
-use crate::base::source::Place;
-use crate::base::yaml::NodeId;
+use crate::landscape::{DecodedObject, ObjectSpec};
+use crate::resolution::effective_profile::relevant_fields;
+use crate::uses::EntryKind;
+use crate::uses::version_prefixes::{is_malformed_image_version, is_malformed_version};
 
 const KUBERNETES: &[&str] =
     &["spec.kubernetes.version", "spec.provider.workers[].kubernetes.version"];
@@ -48,11 +48,10 @@ const REFERENCES: [&str; 5] = [
 
 /// The Shoot and profile fields that must be readable to determine an entry's users.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct RequiredFields(BTreeSet<&'static str>);
+pub struct RequiredFields(BTreeSet<&'static str>);
 
 impl RequiredFields {
     /// The fields needed to find the users of one kind of entry.
-    #[must_use]
     pub(crate) fn of(kind: EntryKind) -> Self {
         let (shoots, profiles): (_, &[&str]) = match kind {
             EntryKind::KubernetesVersion => (KUBERNETES, &[VERSIONS]),
@@ -66,7 +65,7 @@ impl RequiredFields {
 
     /// The fields needed to find the objects that a profile update could break.
     #[must_use]
-    pub(crate) fn for_change(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Self {
+    pub fn for_change(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Self {
         let [before, after] = [old, new].map(|item| {
             let spec = item.cursor().field("spec").node();
             spec.map_or(Json::Null, |spec| item.document.tree.to_json(spec))
@@ -125,13 +124,13 @@ impl RequiredFields {
 
     /// Whether no field is needed, because the update cannot break any user.
     #[must_use]
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// The first needed field that is unreadable, malformed or missing in an object.
     #[must_use]
-    pub(crate) fn first_of(&self, item: &DecodedObject<'_>) -> Option<FieldPath> {
+    pub fn first_of(&self, item: &DecodedObject<'_>) -> Option<FieldPath> {
         let needs =
             |fields: &[&'static str]| fields.last().is_some_and(|field| self.0.contains(field));
         find_unreadable(item, self.0.iter().copied())
@@ -192,7 +191,7 @@ fn find_malformed_version(
 
 /// The path of an object's profile reference, if it is unreadable or invalid.
 #[must_use]
-pub(crate) fn unreadable_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
+pub fn unreadable_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
     let fields = match item.object.kind {
         ObjectKind::CloudProfile => &[][..],
         ObjectKind::NamespacedCloudProfile => &REFERENCES[3..],
@@ -204,7 +203,7 @@ pub(crate) fn unreadable_reference(item: &DecodedObject<'_>) -> Option<FieldPath
 /// The path of a missing profile reference, or of its invalid kind. The stored object must have a
 /// valid reference, so it could point to any profile.
 #[must_use]
-pub(crate) fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
+pub fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
     match &item.body {
         ObjectSpec::CloudProfile(_) => None,
         ObjectSpec::NamespacedCloudProfile(child) => {
@@ -223,7 +222,7 @@ pub(crate) fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
 
 /// Whether an object is fully readable, decodes strictly, and has a valid reference and versions.
 #[must_use]
-pub(crate) fn is_fully_readable(item: &DecodedObject<'_>) -> bool {
+pub fn is_fully_readable(item: &DecodedObject<'_>) -> bool {
     item.unread.is_empty()
         && item.shape.is_empty()
         && find_malformed_version(item, true, true).is_none()
@@ -234,7 +233,7 @@ pub(crate) fn is_fully_readable(item: &DecodedObject<'_>) -> bool {
 /// The first relevant field that is unreadable and differs from the other revision. An unchanged
 /// template expression is not a change.
 #[must_use]
-pub(crate) fn changed_unreadable_field(
+pub fn changed_unreadable_field(
     item: &DecodedObject<'_>,
     other: Option<&DecodedObject<'_>>,
 ) -> Option<FieldPath> {
@@ -262,7 +261,7 @@ pub(crate) fn changed_unreadable_field(
 
 /// Whether two revisions of a Shoot differ in a field that is resolved against the profile.
 #[must_use]
-pub(crate) fn needs_revalidation(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> bool {
+pub fn needs_revalidation(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> bool {
     relevant_fields(new).iter().any(|field| {
         let [before, after] = [old, new].map(|item| {
             let value = field.split('.').fold(item.cursor(), Cursor::field);
@@ -274,7 +273,7 @@ pub(crate) fn needs_revalidation(old: &DecodedObject<'_>, new: &DecodedObject<'_
 
 /// The first unreadable field among those that admission checks on every Shoot update.
 #[must_use]
-pub(crate) fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<FieldPath> {
+pub fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<FieldPath> {
     let region = &["spec.region"][..];
     let fields = [&REFERENCES[..3], region, KUBERNETES, IMAGE_VERSION, MACHINE].concat();
     find_unreadable(shoot, fields.into_iter())
@@ -282,13 +281,13 @@ pub(crate) fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<Field
 
 /// Names an unreadable field in a message, or returns "all" if parsing stopped before it.
 #[must_use]
-pub(crate) fn field_label(item: &DecodedObject<'_>, path: &FieldPath) -> String {
+pub fn field_label(item: &DecodedObject<'_>, path: &FieldPath) -> String {
     if is_truncated(item, path) { "all".to_owned() } else { path.to_string() }
 }
 
 /// The location of a field or its nearest ancestor, or of the syntax error that precedes it.
 #[must_use]
-pub(crate) fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
+pub fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
     let problems = &item.document.problems;
     let broken = problems.iter().find(|problem| problem.kind.rejects());
     let span = match broken {

@@ -1,15 +1,16 @@
 //! Finds the users of removed versions that do not provably make the API server reject the update.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::ProfileUses;
-use crate::analysis::uses::in_use::{self, ConflictingChange, RemovedVersions, UsageConflict};
-use crate::base::deployment::Deployment;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::time::Time;
+use cpcap_base::deployment::Deployment;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::time::Time;
+
+use crate::landscape::DecodedObject;
+use crate::uses::ProfileUses;
+use crate::uses::in_use::{self, ConflictingChange, RemovedVersions, UsageConflict};
 
 /// The worker pools whose own Kubernetes version is, or may be, removed from a CloudProfile. The API
 /// server checks only the control plane's version.
-pub(crate) fn find_pinned_pools<'a>(
+pub fn find_pinned_pools<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
     uses: &ProfileUses<'a>,
@@ -62,7 +63,7 @@ pub(crate) fn find_pinned_pools<'a>(
 
 /// The Shoots with a partial or omitted version that may have been defaulted to a removed one.
 /// Versions that `parent` defines remain available.
-pub(crate) fn find_partial_version_users<'a>(
+pub fn find_partial_version_users<'a>(
     (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
     parent: Option<&CloudProfile<'a>>,
     uses: &ProfileUses<'a>,

@@ -3,21 +3,22 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::matching::Matcher;
-use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog};
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::shoot::{self, ProfileAvailability, ProfileCatalog};
+
+use crate::Snapshot;
+use crate::landscape::DecodedObject;
+use crate::landscape::pairing::ObjectId;
+use crate::merged::visit_merged;
+use crate::resolution::effective_profile::EffectiveProfile;
+use crate::uses::{EntryKey, EntryKind};
 
 /// The full versions that one Shoot's prefixes resolve to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct FullVersions {
+pub struct FullVersions {
     /// The version of the control plane.
     pub kubernetes: Option<String>,
     /// The image name and version by pool index. The name may be a default as well.
@@ -30,7 +31,7 @@ pub struct ResolvedPrefixes<'a>(BTreeMap<ObjectId<'a>, FullVersions>);
 
 impl<'a> ResolvedPrefixes<'a> {
     /// Resolves the prefixes of Shoots that reference `profile`.
-    pub(crate) fn add(
+    pub fn add(
         &mut self,
         shoots: impl Iterator<Item = &'a DecodedObject<'a>>,
         profile: &EffectiveProfile<'a>,
@@ -73,7 +74,7 @@ impl<'a> ResolvedPrefixes<'a> {
     /// The entry that a prefix resolves to. `position` is the pool index, or `None` for the control
     /// plane.
     #[must_use]
-    pub(crate) fn whole<'s>(
+    pub fn whole<'s>(
         &'s self,
         shoot: &'s DecodedObject<'s>,
         key: EntryKey<'s>,
@@ -98,7 +99,7 @@ impl<'a> ResolvedPrefixes<'a> {
 
     /// The resolved versions of a Shoot, if it uses a prefix.
     #[must_use]
-    pub(crate) fn of(&self, shoot: &'a DecodedObject<'a>) -> Option<&FullVersions> {
+    pub fn of(&self, shoot: &'a DecodedObject<'a>) -> Option<&FullVersions> {
         self.0.get(&shoot.object_id())
     }
 }

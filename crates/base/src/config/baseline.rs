@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Span};
-use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
+use crate::finding::Finding;
+use crate::source::{FileId, Span};
+use crate::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 
 /// The baseline format version.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -121,7 +121,7 @@ impl Baseline {
 impl BaselineFile {
     /// Adds `findings` to the entries of a baseline. Also returns how many of its findings are not
     /// among them.
-    pub(crate) fn extend(previous: &Baseline, findings: &[Finding]) -> (Self, u64) {
+    pub fn extend(previous: &Baseline, findings: &[Finding]) -> (Self, u64) {
         let mut counts = count_entries(findings, &previous.names);
         let mut kept = 0;
         for (entry, (accepted, _)) in &previous.accepted {
@@ -176,7 +176,7 @@ fn build_entry(finding: &Finding, file: &str) -> BaselineEntry {
 
 /// Recognises a baseline by its keys, which no manifest or report has.
 #[must_use]
-pub(crate) fn is_baseline(text: &str) -> bool {
+pub fn is_baseline(text: &str) -> bool {
     if !yaml::looks_like_json(text) || !text.contains("\"schemaVersion\"") {
         return false;
     }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::FileId;
+use crate::finding::{Finding, Severity};
+use crate::source::FileId;
 
 /// The enabled rules and their severities.
 #[derive(Clone, Debug, Default)]
@@ -28,46 +28,46 @@ pub struct SelectionLayer {
 impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
-    pub(crate) fn shows(&self, rule: &str, file: FileId) -> bool {
+    pub fn shows(&self, rule: &str, file: FileId) -> bool {
         self.for_files(file, &[]).find_map(|layer| layer.enables(&[rule])).unwrap_or(true)
     }
 
     /// Whether the rule was selected by name or group, rather than by `all`.
     #[must_use]
-    pub(crate) fn selects(&self, rule: &str, file: FileId) -> bool {
+    pub fn selects(&self, rule: &str, file: FileId) -> bool {
         is_selected_by_name(self.for_files(file, &[]), &[rule])
     }
 
     /// The severity that a rule's findings get in a file, where the user changed it.
     #[must_use]
-    pub(crate) fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
+    pub fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
         self.for_files(file, &[]).find_map(|layer| layer.severity(&[rule]))
     }
 
     /// Like [`Self::shows`]. A setting for a finding's former or more general rule covers it too.
-    pub(crate) fn shows_finding(&self, finding: &Finding) -> bool {
+    pub fn shows_finding(&self, finding: &Finding) -> bool {
         let names = self.list_names(finding, SelectionLayer::switches);
         self.for_finding(finding).find_map(|layer| layer.enables(&names)).unwrap_or(true)
     }
 
-    pub(crate) fn selects_finding(&self, finding: &Finding) -> bool {
+    pub fn selects_finding(&self, finding: &Finding) -> bool {
         let names = self.list_names(finding, SelectionLayer::switches);
         is_selected_by_name(self.for_finding(finding), &names)
     }
 
     /// Whether a setting gives any rule the severity `error`.
-    pub(crate) fn has_raised_errors(&self) -> bool {
+    pub fn has_raised_errors(&self) -> bool {
         let mut severities = self.layers.iter().flat_map(|layer| layer.severities.values());
         severities.any(|severity| *severity == Severity::Error)
     }
 
-    pub(crate) fn finding_severity(&self, finding: &Finding) -> Option<Severity> {
+    pub fn finding_severity(&self, finding: &Finding) -> Option<Severity> {
         let names = self.list_names(finding, |layer, rule| layer.severities.contains_key(rule));
         self.for_finding(finding).find_map(|layer| layer.severity(&names))
     }
 
     /// Whether an override for one of `files` has a setting for the rule of a finding.
-    pub(crate) fn has_override(&self, finding: &Finding, files: &[FileId]) -> bool {
+    pub fn has_override(&self, finding: &Finding, files: &[FileId]) -> bool {
         let names = finding.list_rule_names();
         self.layers.iter().any(|layer| {
             layer.files.as_ref().is_some_and(|own| files.iter().any(|file| own.contains(file)))
@@ -148,7 +148,7 @@ impl SelectionLayer {
 
 /// How specifically a selector matches a rule: 3 by name, 2 by group, 1 for `all`.
 #[must_use]
-pub(crate) fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
+pub fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
     if selector == rule {
         Some(3)
     } else if rule.split_once('/').is_some_and(|(group, _)| group == selector) {

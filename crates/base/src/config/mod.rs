@@ -1,23 +1,23 @@
 //! The settings of a run: reference time, feature gates, operation and rule selection.
 
-pub(crate) mod baseline;
+pub mod baseline;
 mod choice;
-pub(crate) mod file;
-pub(crate) mod risk;
-pub(crate) mod shoot_pattern;
+pub mod file;
+pub mod risk;
+pub mod shoot_pattern;
 
 use std::fmt;
 
-use crate::base::finding::Severity;
-pub(crate) use crate::base::listed_profiles::ListedProfiles;
-use crate::base::model::spelling::near;
-use crate::base::model::time::Time;
-use crate::base::release::{Behavior, GardenerRelease, SHOOT_FEATURE_GATES};
+use crate::finding::Severity;
+pub(crate) use crate::listed_profiles::ListedProfiles;
+use crate::model::spelling::near;
+use crate::model::time::Time;
+use crate::release::{Behavior, GardenerRelease, SHOOT_FEATURE_GATES};
 
-pub(crate) use crate::base::deployment::Deployment;
-pub use crate::base::release;
+pub use crate::deployment::Deployment;
+pub use crate::release;
 use baseline::Baseline;
-pub(crate) use choice::{RuleSelection, SelectionLayer, selector_specificity};
+pub use choice::{RuleSelection, SelectionLayer, selector_specificity};
 
 /// The options that affect validation.
 #[derive(Clone, Debug)]
@@ -122,7 +122,7 @@ pub struct Gates {
 
 /// A feature gate and the Gardener releases that introduced and enabled it.
 #[derive(Debug)]
-pub(crate) struct Gate {
+pub struct Gate {
     /// The name that settings and the server use.
     pub name: &'static str,
     /// The minor release that introduced it.
@@ -133,7 +133,7 @@ pub(crate) struct Gate {
 }
 
 /// The feature gates that affect profile validation (`docs/gardener/README.md#feature-gates`).
-pub(crate) static GATES: [Gate; 3] = [
+pub static GATES: [Gate; 3] = [
     Gate {
         name: "CloudProfileCapabilities",
         exists_from: Behavior::CapabilitiesGate.since().minor(),
@@ -155,7 +155,7 @@ pub(crate) static GATES: [Gate; 3] = [
 ];
 
 impl Gate {
-    pub(crate) fn exists_in(&self, release: GardenerRelease) -> bool {
+    pub fn exists_in(&self, release: GardenerRelease) -> bool {
         release.minor() >= self.exists_from
     }
 }
@@ -175,7 +175,8 @@ impl Gates {
     ///
     /// # Errors
     /// Fails if the release does not have one of the gates.
-    pub(crate) fn chosen<'n>(
+    #[doc(hidden)]
+    pub fn chosen<'n>(
         minor: Option<u64>,
         set: impl Iterator<Item = (&'n str, bool)>,
     ) -> Result<Self, String> {
@@ -241,7 +242,7 @@ fn validate_gate_release(name: &str, minor: Option<u64>) -> Result<(), Unavailab
 ///
 /// # Errors
 /// Describes the expected format.
-pub(crate) fn gardener_minor(text: &str) -> Result<u64, String> {
+pub fn gardener_minor(text: &str) -> Result<u64, String> {
     text.parse().map(GardenerRelease::minor).map_err(|error| error.to_string())
 }
 
@@ -262,7 +263,7 @@ pub fn known_gate(name: &str) -> Result<(), String> {
 }
 
 /// The names of all feature gates that affect validation.
-pub(crate) fn gate_names() -> impl Iterator<Item = &'static str> + Clone {
+pub fn gate_names() -> impl Iterator<Item = &'static str> + Clone {
     GATES.iter().map(|gate| gate.name).chain(SHOOT_FEATURE_GATES.iter().map(|gate| gate.name))
 }
 
@@ -273,7 +274,7 @@ impl Default for Gates {
 }
 
 /// The minor version of Gardener 1.x whose behaviour was recorded.
-pub(crate) const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
+pub const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
 
 #[cfg(test)]
 mod tests {

@@ -6,7 +6,7 @@ macro_rules! risk_kinds {
     ($($variant:ident, $name:literal, $summary:literal, $advice:literal;)+) => {
         /// A way in which a change harms an existing Shoot. The most severe kind sorts first.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub(crate) enum RiskKind {
+        pub enum RiskKind {
             $(#[doc = $summary] $variant,)+
         }
 
@@ -15,20 +15,20 @@ macro_rules! risk_kinds {
 
         impl RiskKind {
             /// All kinds, most severe first.
-            pub(crate) const ALL: &'static [Self] = &[$(Self::$variant),+];
+            pub const ALL: &'static [Self] = &[$(Self::$variant),+];
 
             /// The name in reports, flags and the configuration file.
-            pub(crate) fn code(self) -> &'static str {
+            pub fn code(self) -> &'static str {
                 match self { $(Self::$variant => $name,)+ }
             }
 
             /// What happens to the Shoot, as one sentence.
-            pub(crate) fn summary(self) -> &'static str {
+            pub fn summary(self) -> &'static str {
                 match self { $(Self::$variant => $summary,)+ }
             }
 
             /// How to avoid the risk.
-            pub(crate) fn advice(self) -> &'static str {
+            pub fn advice(self) -> &'static str {
                 match self { $(Self::$variant => $advice,)+ }
             }
         }
@@ -134,7 +134,7 @@ risk_kinds! {
 
 impl RiskKind {
     /// Whether it is a risk only where `fail-on`, `protect` or `deny-node-replacement` says so.
-    pub(crate) fn is_opt_in(self) -> bool {
+    pub fn is_opt_in(self) -> bool {
         matches!(
             self,
             Self::NodesReplaced
@@ -156,12 +156,12 @@ impl RiskKind {
     }
 
     /// Whether it needs its own name or `protect.exposure`, and no broader setting implies it.
-    pub(crate) fn is_exposure(self) -> bool {
+    pub fn is_exposure(self) -> bool {
         matches!(self, Self::AccessOpened | Self::AudienceChanged)
     }
 
     /// Whether the harm is a single update, so that a report names its maintenance window.
-    pub(crate) fn is_update(self) -> bool {
+    pub fn is_update(self) -> bool {
         matches!(
             self,
             Self::ForcedUpgrade
@@ -172,7 +172,7 @@ impl RiskKind {
     }
 
     /// Returns the kind with this name.
-    pub(crate) fn from_code(name: &str) -> Option<Self> {
+    pub fn from_code(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|kind| kind.code() == name)
     }
 }

@@ -1,7 +1,7 @@
 //! How `--shoot` and the policy name Shoots: `NAMESPACE/NAME`, or `NAME` in any namespace.
 
 /// Returns the part of `namespace/name` that `pattern` is compared with.
-pub(crate) fn select_compared_name<'n>(pattern: &str, qualified: &'n str) -> &'n str {
+pub fn select_compared_name<'n>(pattern: &str, qualified: &'n str) -> &'n str {
     match qualified.split_once('/') {
         Some((_, name)) if !pattern.contains('/') => name,
         _ => qualified,
@@ -9,7 +9,7 @@ pub(crate) fn select_compared_name<'n>(pattern: &str, qualified: &'n str) -> &'n
 }
 
 /// In a policy, `*` also spans the slash, so that `garden-prod*` selects whole projects.
-pub(crate) fn matches_any(patterns: &[glob::Pattern], qualified: &str) -> bool {
+pub fn matches_any(patterns: &[glob::Pattern], qualified: &str) -> bool {
     patterns.iter().any(|pattern| {
         pattern.matches(qualified)
             || pattern.matches(select_compared_name(pattern.as_str(), qualified))

@@ -3,12 +3,12 @@
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::cloudprofile::{Capabilities, Capability};
-use crate::base::model::duration::Duration;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::schema::{Field, Omit, Shape, Type};
-use crate::base::model::time::Time;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::model::cloudprofile::{Capabilities, Capability};
+use crate::model::duration::Duration;
+use crate::model::quantity::Quantity;
+use crate::model::schema::{Field, Omit, Shape, Type};
+use crate::model::time::Time;
+use crate::yaml::{NodeId, NodeValue, Tree};
 
 /// What the JSON is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub fn object_to_json(
 }
 
 /// Like [`object_to_json`], without the fields that the caller replaces.
-pub(crate) fn object_to_json_without(
+pub fn object_to_json_without(
     tree: &Tree<'_>,
     node: NodeId,
     schema: &Type,
@@ -59,16 +59,13 @@ pub(crate) fn object_to_json_without(
 
 /// The JSON of an omitted, non-nullable object.
 #[must_use]
-pub(crate) fn omitted_object_to_json(
-    schema: &Type,
-    purpose: SerializationPurpose,
-) -> Map<String, Json> {
+pub fn omitted_object_to_json(schema: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
     let unset = |field: &Field| Some((field.name.to_owned(), unset_field_to_json(field, purpose)?));
     schema.fields.iter().filter_map(unset).collect()
 }
 
 /// The fields whose value differs from the unset value.
-pub(crate) fn set_fields<'a>(
+pub fn set_fields<'a>(
     tree: &'a Tree<'_>,
     node: NodeId,
     schema: &'static Type,
@@ -136,7 +133,7 @@ fn zero_value(shape: &Shape, purpose: SerializationPurpose) -> Json {
 
 /// The JSON of a value of this shape; none where it is null or has another shape.
 #[must_use]
-pub(crate) fn value_to_json(
+pub fn value_to_json(
     tree: &Tree<'_>,
     node: NodeId,
     shape: &Shape,
@@ -199,7 +196,7 @@ fn time_to_json(time: Time, purpose: SerializationPurpose) -> Json {
 
 /// The JSON of a capability map.
 #[must_use]
-pub(crate) fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
+pub fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
     let entry = |capability: &Capability<'_>| {
         let values = capability.values.iter().map(|value| Json::from(value.value)).collect();
         ((*capability.name).to_owned(), Json::Array(values))

@@ -1,16 +1,15 @@
 //! The typed CloudProfile, with source spans. Undocumented fields correspond to the API field of
 //! the same name. For defaults, see `docs/gardener/cloudprofile.md#defaulting`.
-#![allow(missing_docs)]
 
 use std::hash::Hash;
 
-use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
-use crate::base::model::lifecycle::{self, Classification, CurrentClassification, Stage};
-use crate::base::model::quantity::Quantity;
-use crate::base::model::shared_list::{Inheritable, Matchable, Named, SharedList};
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::base::yaml::NodeId;
+use crate::model::cursor::{Cursor, Spanned, TimestampField};
+use crate::model::lifecycle::{self, Classification, CurrentClassification, Stage};
+use crate::model::quantity::Quantity;
+use crate::model::shared_list::{Inheritable, Matchable, Named, SharedList};
+use crate::model::time::Time;
+use crate::source::Span;
+use crate::yaml::NodeId;
 
 #[derive(Clone, Debug)]
 pub struct CloudProfile<'t> {
@@ -248,7 +247,6 @@ impl<'t> CloudProfile<'t> {
     }
 
     /// Reads the part of a `spec` that a NamespacedCloudProfile has too; everything else is empty.
-    #[must_use]
     pub(crate) fn read_namespaced(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
         let at = spec.at();
@@ -276,12 +274,11 @@ impl<'t> CloudProfile<'t> {
 
 impl<'t> ExpirableVersion<'t> {
     /// Whether a NamespacedCloudProfile has this version from its parent, even if with another date.
-    pub(crate) fn is_inherited(&self) -> bool {
+    pub fn is_inherited(&self) -> bool {
         self.version.span.is_elsewhere()
     }
 
     /// Reads a version with its life cycle.
-    #[must_use]
     pub(crate) fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
@@ -306,7 +303,7 @@ impl<'t> ExpirableVersion<'t> {
 
     /// The span of the field that determines the classification.
     #[must_use]
-    pub(crate) fn because(&self) -> Span {
+    pub fn because(&self) -> Span {
         let stages = self.lifecycle.value.as_ref();
         if stages.is_some_and(|stages| !stages.is_empty()) {
             self.lifecycle.span
@@ -328,7 +325,7 @@ impl<'t> ExpirableVersion<'t> {
     }
 
     /// The date after which the version is expired, from `expirationDate` or `lifecycle`.
-    pub(crate) fn expiration(&self) -> Option<Time> {
+    pub fn expiration(&self) -> Option<Time> {
         let mut transitions = self.transitions().into_iter();
         transitions.find(|(_, stage)| *stage == Classification::Expired).map(|(date, _)| date)
     }
@@ -343,7 +340,7 @@ impl<'t> ExpirableVersion<'t> {
 
     /// The stages; none when `lifecycle` is absent.
     #[must_use]
-    pub(crate) fn stages(&self) -> &[LifecycleStage<'t>] {
+    pub fn stages(&self) -> &[LifecycleStage<'t>] {
         self.lifecycle.value.as_deref().unwrap_or_default()
     }
 }
@@ -360,7 +357,6 @@ impl<'t> LifecycleStage<'t> {
 
 impl<'t> MachineImage<'t> {
     /// Reads an image with all its versions.
-    #[must_use]
     pub(crate) fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
@@ -373,7 +369,7 @@ impl<'t> MachineImage<'t> {
 
 impl<'t> MachineImageVersion<'t> {
     /// Whether a NamespacedCloudProfile has this version from its parent, even if with another date.
-    pub(crate) fn is_inherited(&self) -> bool {
+    pub fn is_inherited(&self) -> bool {
         self.expirable.is_inherited()
     }
 
@@ -398,7 +394,7 @@ impl<'t> MachineImageVersion<'t> {
 
     /// The span of the list item's first entry.
     #[must_use]
-    pub(crate) fn at(&self) -> Span {
+    pub fn at(&self) -> Span {
         self.expirable.at
     }
 
@@ -434,11 +430,10 @@ impl<'t> CapabilityDefinition<'t> {
 
 impl<'t> MachineType<'t> {
     /// Whether a NamespacedCloudProfile has this machine type only from its parent.
-    pub(crate) fn is_inherited(&self) -> bool {
+    pub fn is_inherited(&self) -> bool {
         self.name.span.is_elsewhere()
     }
 
-    #[must_use]
     pub(crate) fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
@@ -526,7 +521,7 @@ fn read_strings(list: Cursor<'_>) -> Spanned<Vec<Spanned<&str>>> {
 }
 
 /// Reads a map from capability names to values.
-pub(crate) fn read_capabilities(node: Cursor<'_>) -> Spanned<Capabilities<'_>> {
+pub fn read_capabilities(node: Cursor<'_>) -> Spanned<Capabilities<'_>> {
     node.map(|name, values| Capability { name, values: read_strings(values) })
 }
 

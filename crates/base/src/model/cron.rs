@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::duration::Duration;
 use super::time::{SECONDS_PER_DAY, Time};
-use crate::base::calendar::days_to_date;
+use crate::calendar::days_to_date;
 
 /// Gardener's cron library gives up after five years.
 const SEARCHED_DAYS: i64 = 5 * 366;
@@ -14,14 +14,14 @@ const MONTHS: &str = "jan feb mar apr may jun jul aug sep oct nov dec";
 const WEEKDAYS: &str = "sun mon tue wed thu fri sat";
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum CronExpression {
+pub enum CronExpression {
     /// `@every DURATION`, in seconds.
     Interval(i64),
     Calendar(CalendarFields),
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct CalendarFields {
+pub struct CalendarFields {
     minutes: CronField,
     hours: CronField,
     days: CronField,
@@ -31,7 +31,7 @@ pub(crate) struct CalendarFields {
 
 /// How often an expression matches, as far as a few words can say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Recurrence {
+pub enum Recurrence {
     /// Every day, between 18:00 and 06:00 local time.
     Nightly,
     Daily,
@@ -90,7 +90,7 @@ impl CronField {
 }
 
 impl CronExpression {
-    pub(crate) fn parse(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         if let Some(interval) = text.strip_prefix("@every ") {
             let seconds = Duration::parse(interval).ok()?.nanoseconds() / 1_000_000_000;
             return Some(Self::Interval(seconds.max(1)));
@@ -116,7 +116,7 @@ impl CronExpression {
 
     /// The first match after `now` in an IANA time zone, or in UTC if `location` is empty. `None` if
     /// there is no match, or if the time zone is unknown.
-    pub(crate) fn next_after(self, now: Time, location: &str) -> Option<Time> {
+    pub fn next_after(self, now: Time, location: &str) -> Option<Time> {
         let fields = match self {
             Self::Interval(seconds) => return now.unix().checked_add(seconds).map(Time::from_unix),
             Self::Calendar(fields) => fields,
@@ -140,7 +140,7 @@ impl CronExpression {
     }
 
     /// Returns `None` if the matches differ from week to week, or if the time zone is unknown.
-    pub(crate) fn weekly(self, location: &str) -> Option<WeeklySchedule> {
+    pub fn weekly(self, location: &str) -> Option<WeeklySchedule> {
         match self {
             Self::Calendar(fields) if fields.is_weekly() => {
                 Some(WeeklySchedule { fields, zone: load_time_zone(location)? })
@@ -149,7 +149,7 @@ impl CronExpression {
         }
     }
 
-    pub(crate) fn recurrence(self) -> Recurrence {
+    pub fn recurrence(self) -> Recurrence {
         let Self::Calendar(fields) = self else {
             return Recurrence::Other;
         };
@@ -169,7 +169,7 @@ impl CronExpression {
 }
 
 /// An expression that matches at the same local times every week.
-pub(crate) struct WeeklySchedule {
+pub struct WeeklySchedule {
     fields: CalendarFields,
     zone: Rc<tz::TimeZone>,
 }
@@ -177,7 +177,7 @@ pub(crate) struct WeeklySchedule {
 impl WeeklySchedule {
     /// The last match at or before `time`, in Unix seconds. Assumes that the clocks did not change
     /// in between.
-    pub(crate) fn last_match(&self, time: i64) -> Option<i64> {
+    pub fn last_match(&self, time: i64) -> Option<i64> {
         let fields = self.fields;
         let offset = i64::from(self.zone.find_local_time_type(time).ok()?.ut_offset());
         let now = (time + offset).div_euclid(60);

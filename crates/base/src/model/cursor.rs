@@ -4,11 +4,11 @@
 use std::fmt;
 use std::ops::Deref;
 
-use crate::base::model::duration::Duration;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+use crate::model::duration::Duration;
+use crate::model::quantity::Quantity;
+use crate::model::time::Time;
+use crate::source::Span;
+use crate::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 /// A value and its source span. An absent value has the span of the nearest enclosing key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -46,7 +46,7 @@ pub enum TimestampField {
 impl TimestampField {
     /// The time, where there is one.
     #[must_use]
-    pub(crate) fn time(self) -> Option<Time> {
+    pub fn time(self) -> Option<Time> {
         match self {
             Self::At(time) => Some(time),
             Self::Unset | Self::Unreadable => None,
@@ -55,7 +55,7 @@ impl TimestampField {
 
     /// Whether the field is present and not null.
     #[must_use]
-    pub(crate) fn is_set(self) -> bool {
+    pub fn is_set(self) -> bool {
         self != Self::Unset
     }
 }
@@ -103,20 +103,20 @@ impl<'t> Cursor<'t> {
     /// The key's bytes (of a list element: of its first entry); for an absent field, those of the
     /// nearest enclosing key.
     #[must_use]
-    pub(crate) fn at(self) -> Span {
+    pub fn at(self) -> Span {
         self.at
     }
 
     /// Whether the field is present and not null.
     #[must_use]
     #[inline]
-    pub(crate) fn is_set(self) -> bool {
+    pub fn is_set(self) -> bool {
         !matches!(self.value(), NodeValue::Null)
     }
 
     /// The underlying tree.
     #[must_use]
-    pub(crate) fn tree(self) -> &'t Tree<'t> {
+    pub fn tree(self) -> &'t Tree<'t> {
         self.tree
     }
 
@@ -139,7 +139,6 @@ impl<'t> Cursor<'t> {
 
     /// Returns an empty cursor if the map has only the `usual` fields, which avoids a lookup for
     /// each rare field.
-    #[must_use]
     pub(crate) fn beside(self, usual: &[&str]) -> Self {
         if self.node.is_some() && self.has_others(usual) {
             self
@@ -150,7 +149,7 @@ impl<'t> Cursor<'t> {
 
     /// Whether the map has any field not in `names`.
     #[must_use]
-    pub(crate) fn has_others(self, names: &[&str]) -> bool {
+    pub fn has_others(self, names: &[&str]) -> bool {
         let mut keys = self
             .node
             .into_iter()
@@ -168,7 +167,7 @@ impl<'t> Cursor<'t> {
 
     /// An optional string. Other scalars yield their source text, so `1.30` becomes `"1.30"`.
     #[must_use]
-    pub(crate) fn optional_string(self) -> Spanned<Option<&'t str>> {
+    pub fn optional_string(self) -> Spanned<Option<&'t str>> {
         let span = self.span();
         if let Some(text) = self.node.and_then(|node| self.tree.obvious_string(node)) {
             return Spanned::new(Some(text), span);
@@ -192,7 +191,7 @@ impl<'t> Cursor<'t> {
 
     /// An integer that may be absent. A float without a fraction is one too.
     #[must_use]
-    pub(crate) fn integer(self) -> Spanned<Option<i64>> {
+    pub fn integer(self) -> Spanned<Option<i64>> {
         let value = match self.value() {
             NodeValue::Int(value) => i64::try_from(value).ok(),
             NodeValue::Float(value) if value.fract() == 0.0 => i64::try_from(value as i128).ok(),
@@ -203,7 +202,7 @@ impl<'t> Cursor<'t> {
 
     /// A number that may be absent.
     #[must_use]
-    pub(crate) fn number(self) -> Spanned<Option<f64>> {
+    pub fn number(self) -> Spanned<Option<f64>> {
         let value = match self.value() {
             NodeValue::Int(value) => Some(value as f64),
             NodeValue::Float(value) => Some(value),
@@ -213,7 +212,6 @@ impl<'t> Cursor<'t> {
     }
 
     /// An integer or text that may be absent.
-    #[must_use]
     pub(crate) fn int_or_string(self) -> Spanned<Option<IntOrString<'t>>> {
         let value = match self.value() {
             NodeValue::String(text) => Some(IntOrString::String(text)),
@@ -224,7 +222,7 @@ impl<'t> Cursor<'t> {
 
     /// A duration that may be absent.
     #[must_use]
-    pub(crate) fn duration(self) -> Spanned<Option<Duration>> {
+    pub fn duration(self) -> Spanned<Option<Duration>> {
         let value = if let NodeValue::String(text) = self.value() {
             Duration::parse(text).ok()
         } else {
@@ -235,7 +233,7 @@ impl<'t> Cursor<'t> {
 
     /// Whether both values are absent or equal.
     #[must_use]
-    pub(crate) fn same_as(self, other: Cursor<'_>) -> bool {
+    pub fn same_as(self, other: Cursor<'_>) -> bool {
         match (self.node, other.node) {
             (Some(node), Some(other_node)) => self.tree.has_same_json(node, other.tree, other_node),
             (None, None) => true,
@@ -244,7 +242,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Whether both are collections with the same text. If not, they may still be equal.
-    pub(crate) fn has_same_text(self, other: Cursor<'_>) -> bool {
+    pub fn has_same_text(self, other: Cursor<'_>) -> bool {
         let nodes = self.node.zip(other.node);
         nodes
             .is_some_and(|(node, other_node)| self.tree.has_same_text(node, other.tree, other_node))
@@ -252,7 +250,7 @@ impl<'t> Cursor<'t> {
 
     /// A time that may be absent.
     #[must_use]
-    pub(crate) fn moment(self) -> Spanned<TimestampField> {
+    pub fn moment(self) -> Spanned<TimestampField> {
         let moment = match self.value() {
             NodeValue::Null => TimestampField::Unset,
             NodeValue::String(text) => {
@@ -265,7 +263,7 @@ impl<'t> Cursor<'t> {
 
     /// A quantity that may be absent.
     #[must_use]
-    pub(crate) fn quantity(self) -> Spanned<Option<Quantity>> {
+    pub fn quantity(self) -> Spanned<Option<Quantity>> {
         let value = match self.value() {
             NodeValue::String(text) => Quantity::decode(text).ok(),
             // The API server receives kubectl's JSON encoding of the number, not its spelling.
@@ -286,10 +284,7 @@ impl<'t> Cursor<'t> {
 
     /// A list that may be absent.
     #[must_use]
-    pub(crate) fn optional_list<T>(
-        self,
-        mut read: impl FnMut(Self) -> T,
-    ) -> Spanned<Option<Vec<T>>> {
+    pub fn optional_list<T>(self, mut read: impl FnMut(Self) -> T) -> Spanned<Option<Vec<T>>> {
         let node = match self.node {
             Some(node) if self.value() == NodeValue::Sequence => node,
             _ => return Spanned::new(None, self.at),
@@ -300,10 +295,7 @@ impl<'t> Cursor<'t> {
 
     /// The entries of a map with free keys. The span is that of the key.
     #[must_use]
-    pub(crate) fn map<T>(
-        self,
-        mut read: impl FnMut(Spanned<&'t str>, Self) -> T,
-    ) -> Spanned<Vec<T>> {
+    pub fn map<T>(self, mut read: impl FnMut(Spanned<&'t str>, Self) -> T) -> Spanned<Vec<T>> {
         let node = match self.node {
             Some(node) if self.value() == NodeValue::Mapping => node,
             _ => return Spanned::new(Vec::new(), self.at),
@@ -316,19 +308,19 @@ impl<'t> Cursor<'t> {
     }
 
     /// The entries of a string-to-string map.
-    pub(crate) fn string_map(self) -> Spanned<Vec<(Spanned<&'t str>, Spanned<&'t str>)>> {
+    pub fn string_map(self) -> Spanned<Vec<(Spanned<&'t str>, Spanned<&'t str>)>> {
         self.map(|key, value| (key, value.string()))
     }
 
     /// An optional object. Null and non-map values count as absent.
     #[must_use]
-    pub(crate) fn object<T>(self, read: impl FnOnce(Self) -> T) -> Option<T> {
+    pub fn object<T>(self, read: impl FnOnce(Self) -> T) -> Option<T> {
         (self.value() == NodeValue::Mapping).then(|| read(self))
     }
 
     /// The bytes of the value, or of the key where there is none.
     #[must_use]
-    pub(crate) fn span(self) -> Span {
+    pub fn span(self) -> Span {
         match self.node.map(|node| self.tree.span(node)) {
             Some(span) if !span.is_empty() => self.mark(span),
             _ => self.at,
@@ -337,13 +329,13 @@ impl<'t> Cursor<'t> {
 
     /// Moves to an item of this list.
     #[inline]
-    pub(crate) fn item(self, node: NodeId) -> Self {
+    pub fn item(self, node: NodeId) -> Self {
         Self { node: Some(node), at: self.mark(item_span(self.tree, node)), ..self }
     }
 
     /// Moves to an entry of this map.
     #[inline]
-    pub(crate) fn entry(self, key: NodeId, value: NodeId) -> Self {
+    pub fn entry(self, key: NodeId, value: NodeId) -> Self {
         Self { node: Some(value), at: self.mark(self.tree.span(key)), ..self }
     }
 
@@ -354,7 +346,7 @@ impl<'t> Cursor<'t> {
     /// The value; null where there is none.
     #[must_use]
     #[inline]
-    pub(crate) fn value(self) -> NodeValue<'t> {
+    pub fn value(self) -> NodeValue<'t> {
         self.node.map_or(NodeValue::Null, |node| self.tree.value(node))
     }
 

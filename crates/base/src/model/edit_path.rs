@@ -5,7 +5,7 @@ use std::fmt;
 
 /// A path such as `spec.provider.workers[main].maximum`. Descendants sort directly after their ancestor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct EditPath(Vec<EditStep>);
+pub struct EditPath(Vec<EditStep>);
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum EditStep {
@@ -15,15 +15,15 @@ enum EditStep {
 
 impl EditPath {
     /// `fields` are separated by dots.
-    pub(crate) fn new(fields: &str) -> Self {
+    pub fn new(fields: &str) -> Self {
         Self(fields.split('.').map(|name| EditStep::Field(name.to_owned())).collect())
     }
 
-    pub(crate) fn field(&self, name: &str) -> Self {
+    pub fn field(&self, name: &str) -> Self {
         self.append(EditStep::Field(name.to_owned()))
     }
 
-    pub(crate) fn entry(&self, name: &str) -> Self {
+    pub fn entry(&self, name: &str) -> Self {
         self.append(EditStep::Entry(name.to_owned()))
     }
 
@@ -33,21 +33,21 @@ impl EditPath {
         path
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Whether the path ends at an entry of a list.
-    pub(crate) fn is_entry(&self) -> bool {
+    pub fn is_entry(&self) -> bool {
         matches!(self.0.last(), Some(EditStep::Entry(_)))
     }
 
-    pub(crate) fn has_entries(&self) -> bool {
+    pub fn has_entries(&self) -> bool {
         self.0.iter().any(|step| matches!(step, EditStep::Entry(_)))
     }
 
     /// Lists the names of the fields, without those of entries.
-    pub(crate) fn list_fields(&self) -> Vec<&str> {
+    pub fn list_fields(&self) -> Vec<&str> {
         let names = self.0.iter().filter_map(|step| match step {
             EditStep::Field(name) => Some(name.as_str()),
             EditStep::Entry(_) => None,
@@ -56,39 +56,39 @@ impl EditPath {
     }
 
     /// Returns `a.b` for `a[name].b`.
-    pub(crate) fn without_entries(&self) -> String {
+    pub fn without_entries(&self) -> String {
         self.list_fields().join(".")
     }
 
-    pub(crate) fn starts_with(&self, ancestor: &Self) -> bool {
+    pub fn starts_with(&self, ancestor: &Self) -> bool {
         self.0.starts_with(&ancestor.0)
     }
 
     /// Whether the path is printed as `text`.
-    pub(crate) fn is(&self, text: &str) -> bool {
+    pub fn is(&self, text: &str) -> bool {
         self.match_steps(text) == (self.0.len(), "")
     }
 
     /// Whether the path is that of `section`, or below it.
-    pub(crate) fn is_within(&self, section: &str) -> bool {
+    pub fn is_within(&self, section: &str) -> bool {
         let (_, rest) = self.match_steps(section);
         rest.is_empty()
     }
 
     /// Whether `field` is this path, or below it.
-    pub(crate) fn encloses(&self, field: &str) -> bool {
+    pub fn encloses(&self, field: &str) -> bool {
         let (count, _) = self.match_steps(field);
         count == self.0.len()
     }
 
     /// Returns the steps after `section`.
-    pub(crate) fn below(&self, section: &str) -> Option<Self> {
+    pub fn below(&self, section: &str) -> Option<Self> {
         let (count, rest) = self.match_steps(section);
         rest.is_empty().then(|| Self(self.0[count..].to_vec()))
     }
 
     /// Returns the name of the entry of `list` that the path enters, and the steps within that entry.
-    pub(crate) fn split_entry(&self, list: &str) -> Option<(&str, Self)> {
+    pub fn split_entry(&self, list: &str) -> Option<(&str, Self)> {
         let (count, "") = self.match_steps(list) else {
             return None;
         };
@@ -99,7 +99,7 @@ impl EditPath {
     }
 
     /// Returns the innermost list with an edited field, the name of its entry, and the steps within that.
-    pub(crate) fn split_last_entry(&self) -> Option<(Self, &str, Self)> {
+    pub fn split_last_entry(&self) -> Option<(Self, &str, Self)> {
         self.0.windows(2).enumerate().rev().find_map(|(index, steps)| match steps {
             [EditStep::Entry(name), EditStep::Field(_)] => Some((
                 Self(self.0[..index].to_vec()),

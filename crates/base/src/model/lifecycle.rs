@@ -1,6 +1,6 @@
 //! Computes a version's classification at a given time, and when it changes.
 
-use crate::base::pool::impl_detach_for_enum;
+use crate::impl_detach_for_enum;
 use std::fmt;
 
 use super::time::Time;
@@ -20,7 +20,7 @@ pub enum Classification {
 
 impl Classification {
     /// In the order in which a version passes through them.
-    pub(crate) const ALL: [Classification; 5] = [
+    pub const ALL: [Classification; 5] = [
         Classification::Unavailable,
         Classification::Preview,
         Classification::Supported,
@@ -29,11 +29,11 @@ impl Classification {
     ];
 
     /// The classification that a word names; words are case-sensitive.
-    pub(crate) fn parse(word: &str) -> Option<Classification> {
+    pub fn parse(word: &str) -> Option<Classification> {
         Classification::ALL.into_iter().find(|classification| classification.as_str() == word)
     }
 
-    pub(crate) const fn as_str(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Classification::Unavailable => "unavailable",
             Classification::Preview => "preview",
@@ -52,7 +52,7 @@ impl fmt::Display for Classification {
 
 /// The rank of a word in the order of classifications; an unknown word ranks as `unavailable`
 /// (`docs/gardener/cloudprofile.md#expirable-versions`).
-pub(crate) fn classification_rank(word: &str) -> Classification {
+pub fn classification_rank(word: &str) -> Classification {
     Classification::parse(word).unwrap_or(Classification::Unavailable)
 }
 
@@ -90,7 +90,7 @@ impl<'a> CurrentClassification<'a> {
             .map_or(CurrentClassification::Unknown(word), CurrentClassification::Known)
     }
 
-    pub(crate) fn as_str(self) -> &'a str {
+    pub fn as_str(self) -> &'a str {
         match self {
             CurrentClassification::Known(classification) => classification.as_str(),
             CurrentClassification::Unknown(word) => word,
@@ -98,7 +98,7 @@ impl<'a> CurrentClassification<'a> {
     }
 
     /// Whether it is neither `expired` nor `unavailable` (`docs/gardener/versions.md#lifecycle`).
-    pub(crate) fn is_active(self) -> bool {
+    pub fn is_active(self) -> bool {
         !matches!(
             self,
             CurrentClassification::Known(Classification::Expired | Classification::Unavailable)
@@ -106,7 +106,7 @@ impl<'a> CurrentClassification<'a> {
     }
 
     /// Its place in the order of classifications.
-    pub(crate) fn rank(self) -> Classification {
+    pub fn rank(self) -> Classification {
         match self {
             CurrentClassification::Known(classification) => classification,
             CurrentClassification::Unknown(_) => Classification::Unavailable,

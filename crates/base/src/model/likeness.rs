@@ -2,14 +2,14 @@
 
 use super::schema::Shape;
 use super::shape::has_shape;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::yaml::{NodeId, NodeValue, Tree};
 
 /// Names that start with this many equal letters resemble each other: `expiryDate`, `expirationDate`.
 const MIN_STEM: usize = 5;
 /// The length of the shortest abbreviation, such as `max`.
 const MIN_ABBREVIATION: usize = 3;
 
-pub(crate) fn can_hold(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
+pub fn can_hold(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
     match shape {
         Shape::Raw => tree.value(value) == NodeValue::Mapping,
         _ => tree.value(value) != NodeValue::Null && has_shape(tree, value, shape),
@@ -17,7 +17,7 @@ pub(crate) fn can_hold(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
 }
 
 /// Whether few other shapes would fit the value. It may have mistakes of its own.
-pub(crate) fn is_typical_value(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
+pub fn is_typical_value(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
     match shape {
         Shape::Time => can_hold(tree, value, shape),
         Shape::Raw => tree.get(value, "apiVersion").is_some(),
@@ -33,7 +33,7 @@ pub(crate) fn is_typical_value(tree: &Tree<'_>, value: NodeId, shape: &Shape) ->
     }
 }
 
-pub(crate) fn are_similar(key: &str, field: &str) -> bool {
+pub fn are_similar(key: &str, field: &str) -> bool {
     let key = key.to_ascii_lowercase().replace(['_', '-'], "");
     let field = field.to_ascii_lowercase();
     let stem = key.bytes().zip(field.bytes()).take_while(|(left, right)| left == right).count();

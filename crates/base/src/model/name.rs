@@ -189,13 +189,13 @@ pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
 }
 
 /// Validates an annotation key, which is a case-insensitive qualified name.
-pub(crate) fn annotation_key_faults(key: &str) -> Vec<NameFault> {
+pub fn annotation_key_faults(key: &str) -> Vec<NameFault> {
     // Go lowercases `İ` to one character, whereas Unicode specifies two.
     qualified_name_faults(&key.replace('\u{130}', "i").to_lowercase())
 }
 
 /// The first problem of an unprefixed qualified name. The API server reports only one.
-pub(crate) fn unprefixed_fault(name: &str) -> Option<NameFault> {
+pub fn unprefixed_fault(name: &str) -> Option<NameFault> {
     let part = NamePart::Whole;
     if name.is_empty() {
         return Some(NameFault::Empty { part });

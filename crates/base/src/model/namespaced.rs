@@ -1,9 +1,8 @@
 //! The typed NamespacedCloudProfile. `gardener::merge` combines it with its parent.
-#![allow(missing_docs)]
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::source::Span;
+use crate::model::cloudprofile::CloudProfile;
+use crate::model::cursor::{Cursor, Spanned};
+use crate::source::Span;
 
 #[derive(Clone, Debug)]
 pub struct NamespacedCloudProfile<'t> {
@@ -31,7 +30,7 @@ impl<'t> NamespacedCloudProfile<'t> {
     /// Reads the `spec` of a NamespacedCloudProfile. Whatever has the wrong shape counts as absent;
     /// `shape` reports it.
     #[must_use]
-    pub(crate) fn read(object: Cursor<'t>) -> Self {
+    pub fn read(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
         let set =
             |name: &str| Some(spec.field(name)).filter(|field| field.is_set()).map(Cursor::at);

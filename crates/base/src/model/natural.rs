@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 /// Compares name tuples, such as namespace and name.
 #[must_use]
-pub(crate) fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
+pub fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
     a.iter()
         .zip(b)
         .map(|(a, b)| compare_naturally(a, b))
@@ -61,7 +61,7 @@ fn split_number(text: &[u8]) -> (&[u8], &[u8]) {
 #[cfg(test)]
 mod tests {
     use super::compare_naturally;
-    use crate::base::sort::StableSort as _;
+    use crate::sort::StableSort as _;
 
     #[test]
     fn numbers_count_as_numbers() {

@@ -3,8 +3,8 @@
 
 use std::borrow::Cow;
 
-use crate::base::model::constraint::{Constraint, Operator};
-use crate::base::model::version::Version;
+use crate::model::constraint::{Constraint, Operator};
+use crate::model::version::Version;
 
 /// A version text as the normalised comparison sees it: every `v` removed, then cut at the first of
 /// `-`, `+`, `~` (`docs/gardener/versions.md#normalized-comparison`).
@@ -27,27 +27,27 @@ pub fn cmp_normalised(a: &str, op: Operator, b: &str) -> Option<bool> {
 }
 
 /// Parses a normalised version for [`NormalisedComparison`].
-pub(crate) fn number(text: &str) -> Option<Version<'static>> {
+pub fn number(text: &str) -> Option<Version<'static>> {
     let Version { major, minor, patch, .. } = Version::parse(&normalised(text))?;
     Some(Version { major, minor, patch, pre: "", build: "" })
 }
 
 /// The operator and the right side of a normalised comparison, read once for many left sides.
 #[derive(Debug)]
-pub(crate) struct NormalisedComparison {
+pub struct NormalisedComparison {
     constraint: Option<Constraint>,
 }
 
 impl NormalisedComparison {
     /// `op b` of `cmp(a, op, b)`.
     #[must_use]
-    pub(crate) fn new(op: Operator, b: &str) -> Self {
+    pub fn new(op: Operator, b: &str) -> Self {
         Self { constraint: Constraint::comparison(op, &normalised(b)) }
     }
 
     /// Whether the `number` of a left side meets it; never if the right side is not a version.
     #[must_use]
-    pub(crate) fn admits(&self, a: &Version<'_>) -> bool {
+    pub fn admits(&self, a: &Version<'_>) -> bool {
         self.constraint
             .as_ref()
             .is_some_and(|constraint| constraint.check(&Version { pre: "", build: "", ..*a }))

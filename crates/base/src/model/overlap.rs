@@ -7,12 +7,12 @@ use super::cloudprofile::{ExpirableVersion, LifecycleStage};
 use super::lifecycle::{Classification, classification_rank};
 use super::time::Time;
 use super::version::Version;
-use crate::base::release::{Behavior, GardenerRelease};
-use crate::base::sort::StableSort as _;
+use crate::release::{Behavior, GardenerRelease};
+use crate::sort::StableSort as _;
 
 /// A version and the versions that it overlaps with, as list indices.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Overlaps {
+pub struct Overlaps {
     /// The rejected version. It gets one error per peer.
     pub subject: usize,
     /// How many others there are.
@@ -23,7 +23,7 @@ pub(crate) struct Overlaps {
 
 /// Why two versions count as supported at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum OverlapReason {
+pub enum OverlapReason {
     /// One of them has no lifecycle, so the server does not know of an end.
     NoLifecycle,
     /// Neither lifecycle ends the support.
@@ -41,7 +41,7 @@ pub(crate) enum OverlapReason {
 
 /// Finds the overlaps at `now`. A version with more than `max_peers` peers lists only one, since the
 /// total would be quadratic.
-pub(crate) fn supported_overlaps(
+pub fn supported_overlaps(
     release: GardenerRelease,
     versions: &[&ExpirableVersion<'_>],
     now: Time,
@@ -242,8 +242,8 @@ fn find_support_period<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<Supp
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::base::model::cursor::{Spanned, TimestampField};
-    use crate::base::source::Span;
+    use crate::model::cursor::{Spanned, TimestampField};
+    use crate::source::Span;
 
     fn spanned<T>(value: T) -> Spanned<T> {
         Spanned::new(value, Span::default())

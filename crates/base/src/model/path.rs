@@ -7,7 +7,8 @@ use std::fmt;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
-use crate::base::yaml::{NodeId, Tree, TreeStep};
+use crate::yaml::EditStep;
+use crate::yaml::{NodeId, Tree, TreeStep};
 
 /// A path such as `spec.machineImages[0].versions[3]`: a step and the path before it.
 #[derive(Clone, Copy, Debug)]
@@ -24,23 +25,23 @@ enum BorrowedStep<'p> {
 }
 
 impl<'p> Path<'p> {
-    pub(crate) const ROOT: Path<'static> = Path { parent: None, step: BorrowedStep::Root };
+    pub const ROOT: Path<'static> = Path { parent: None, step: BorrowedStep::Root };
 
     /// A top-level field. `name` is one step, even if it contains dots.
     #[must_use]
-    pub(crate) const fn new(name: &'p str) -> Self {
+    pub const fn new(name: &'p str) -> Self {
         Self { parent: None, step: BorrowedStep::Field(name) }
     }
 
     /// A field, map key or capability name below this path.
     #[must_use]
-    pub(crate) const fn field(&'p self, name: &'p str) -> Self {
+    pub const fn field(&'p self, name: &'p str) -> Self {
         Self { parent: Some(self), step: BorrowedStep::Field(name) }
     }
 
     /// An element of the list at this path.
     #[must_use]
-    pub(crate) const fn index(&'p self, index: usize) -> Self {
+    pub const fn index(&'p self, index: usize) -> Self {
         Self { parent: Some(self), step: BorrowedStep::Index(index) }
     }
 
@@ -80,11 +81,21 @@ impl Borrow<[PathStep]> for FieldPath {
 impl PathStep {
     /// The node that this step leads to from another one.
     #[must_use]
-    pub(crate) fn node(&self, tree: &Tree<'_>, from: NodeId) -> Option<NodeId> {
+    pub fn node(&self, tree: &Tree<'_>, from: NodeId) -> Option<NodeId> {
         match self {
             Self::Index(index) => tree.items(from).get(*index).copied(),
             Self::Name(name) => tree.get(from, name).map(|entry| entry.value),
         }
+    }
+}
+
+impl EditStep for PathStep {
+    fn key(&self) -> Option<&str> {
+        self.name()
+    }
+
+    fn index(&self) -> Option<usize> {
+        self.position()
     }
 }
 
@@ -127,12 +138,12 @@ impl FieldPath {
     }
 
     /// The node that the path leads to from `root`.
-    pub(crate) fn find_node(&self, tree: &Tree<'_>, root: NodeId) -> Option<NodeId> {
+    pub fn find_node(&self, tree: &Tree<'_>, root: NodeId) -> Option<NodeId> {
         self.0.iter().try_fold(root, |node, step| step.node(tree, node))
     }
 
     /// The path of the key or value at an offset, from the root of its document.
-    pub(crate) fn at(tree: &Tree<'_>, offset: u32) -> Self {
+    pub fn at(tree: &Tree<'_>, offset: u32) -> Self {
         tree.way_to(offset).into_iter().fold(Self::ROOT, |path, step| match step {
             TreeStep::Key(key, _) => path.field(tree.key(key)),
             TreeStep::Item(index, _) => path.index(index),
@@ -140,7 +151,7 @@ impl FieldPath {
     }
 
     /// Returns the JSON pointer of the field.
-    pub(crate) fn to_pointer(&self) -> String {
+    pub fn to_pointer(&self) -> String {
         self.0.iter().fold(String::new(), |pointer, step| match step {
             PathStep::Name(name) => extend_pointer(&pointer, name),
             PathStep::Index(index) => format!("{pointer}/{index}"),
@@ -179,7 +190,7 @@ impl FieldPath {
     }
 
     /// Like [`Self::below`], as a path.
-    pub(crate) fn strip_prefix(&self, prefix: &Self) -> Option<Self> {
+    pub fn strip_prefix(&self, prefix: &Self) -> Option<Self> {
         Some(Self(self.below(prefix)?.to_vec()))
     }
 
@@ -208,7 +219,7 @@ impl FieldPath {
 impl PathStep {
     /// The name of a step to a field.
     #[must_use]
-    pub(crate) fn name(&self) -> Option<&str> {
+    pub fn name(&self) -> Option<&str> {
         match self {
             Self::Name(name) => Some(name),
             Self::Index(_) => None,
@@ -226,13 +237,13 @@ impl PathStep {
 }
 
 /// Returns the JSON pointer of a key in the map at `pointer`.
-pub(crate) fn extend_pointer(pointer: &str, key: &str) -> String {
+pub fn extend_pointer(pointer: &str, key: &str) -> String {
     format!("{pointer}/{}", key.replace('~', "~0").replace('/', "~1"))
 }
 
 /// Splits a leading `list[N]` into the index and the remaining steps.
 #[must_use]
-pub(crate) fn element<'s>(steps: &'s [PathStep], list: &str) -> Option<(usize, &'s [PathStep])> {
+pub fn element<'s>(steps: &'s [PathStep], list: &str) -> Option<(usize, &'s [PathStep])> {
     match steps {
         [PathStep::Name(name), PathStep::Index(index), rest @ ..] if **name == *list => {
             Some((*index, rest))
@@ -328,19 +339,6 @@ impl fmt::Display for Path<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         FieldPath::from(self).fmt(f)
     }
-}
-
-/// The path of a printed text, for tests whose names hold no dots and brackets.
-#[cfg(test)]
-pub(crate) fn parse_printed_path(printed: &str) -> FieldPath {
-    let path = printed.split(['.', '[']).fold(FieldPath::ROOT, |path, step| {
-        match step.trim_end_matches(']').parse() {
-            Ok(index) => path.index(index),
-            Err(_) => path.field(step),
-        }
-    });
-    assert_eq!(path, printed);
-    path
 }
 
 #[cfg(test)]

@@ -3,8 +3,8 @@
 
 use std::fmt;
 
-use crate::base::model::x509;
-use crate::base::yaml::base64;
+use crate::model::x509;
+use crate::yaml::base64;
 
 /// Why a text does not begin with a certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +44,7 @@ impl std::error::Error for CertificateFault {}
 ///
 /// # Errors
 /// If there is no block, or the first one is of another type or is no certificate.
-pub(crate) fn first_certificate(text: &str) -> Result<(), CertificateFault> {
+pub fn first_certificate(text: &str) -> Result<(), CertificateFault> {
     let block = first_block(text.as_bytes()).ok_or(CertificateFault::NoPemBlock)?;
     if block.label != b"CERTIFICATE" {
         return Err(CertificateFault::NotCertificate(
@@ -158,7 +158,7 @@ fn decode_base64(text: &[u8]) -> Option<Vec<u8>> {
 mod tests {
     use super::*;
 
-    const ED25519: &str = include_str!("../../../testdata/fixtures/pem/ed25519.pem");
+    const ED25519: &str = include_str!("../../../../testdata/fixtures/pem/ed25519.pem");
 
     fn verdict(text: &str) -> String {
         match first_certificate(text) {
@@ -216,7 +216,7 @@ mod tests {
     fn agrees_with_go_on_certificates() {
         macro_rules! pem {
             ($name:literal) => {
-                include_str!(concat!("../../../testdata/fixtures/pem/", $name, ".pem"))
+                include_str!(concat!("../../../../testdata/fixtures/pem/", $name, ".pem"))
             };
         }
         let table = [

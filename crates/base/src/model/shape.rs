@@ -3,13 +3,13 @@
 
 use std::collections::HashSet;
 
-use crate::base::model::duration::{Duration, DurationError};
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::quantity::{Quantity, QuantityError};
-use crate::base::model::schema::{Shape, Type};
-use crate::base::model::time::{Time, TimeError};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::model::duration::{Duration, DurationError};
+use crate::model::path::{FieldPath, Path};
+use crate::model::quantity::{Quantity, QuantityError};
+use crate::model::schema::{Shape, Type};
+use crate::model::time::{Time, TimeError};
+use crate::source::Span;
+use crate::yaml::{NodeId, NodeValue, Tree};
 
 /// A value that strict decoding rejects.
 #[derive(Clone, Debug, PartialEq)]
@@ -83,7 +83,7 @@ pub fn check(tree: &Tree<'_>, object: NodeId, root: &'static Type) -> Vec<ShapeP
 
 /// What a decoder accepts besides the exact names of the API's fields.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct ShapeOptions {
+pub struct ShapeOptions {
     /// Whether the fields of previews are known.
     pub has_preview_fields: bool,
     /// Whether field names match in any case, as in Go's `encoding/json`.
@@ -91,12 +91,12 @@ pub(crate) struct ShapeOptions {
 }
 
 impl ShapeOptions {
-    pub(crate) fn for_preview(has_preview_fields: bool) -> Self {
+    pub fn for_preview(has_preview_fields: bool) -> Self {
         Self { has_preview_fields, ..Self::default() }
     }
 
     /// Like [`check`], for the object at `path`.
-    pub(crate) fn check(
+    pub fn check(
         self,
         tree: &Tree<'_>,
         object: NodeId,
@@ -110,7 +110,7 @@ impl ShapeOptions {
 }
 
 /// Whether a value would decode in a field of this shape.
-pub(crate) fn has_shape(tree: &Tree<'_>, node: NodeId, shape: &Shape) -> bool {
+pub fn has_shape(tree: &Tree<'_>, node: NodeId, shape: &Shape) -> bool {
     let mut checker = ShapeChecker::new(tree, ShapeOptions::default());
     checker.value(node, None, shape, &Path::ROOT);
     checker.problems.is_empty()

@@ -10,26 +10,20 @@ const MAX_BYTES: usize = 512;
 const MAX_DISTANCE: usize = 5;
 
 /// The closest candidate that a typo could explain. Differences in case count least.
-pub(crate) fn near<'a>(
-    text: &str,
-    candidates: impl IntoIterator<Item = &'a str>,
-) -> Option<&'a str> {
+pub fn near<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     measure_candidates(text, candidates)
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, candidate)| candidate)
 }
 
 /// Like [`near`], but only for a difference that is too small to be a name of its own.
-pub(crate) fn near_miss<'a>(
-    text: &str,
-    candidates: impl IntoIterator<Item = &'a str>,
-) -> Option<&'a str> {
+pub fn near_miss<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let nearest = measure_candidates(text, candidates).min_by_key(|(distance, _)| *distance);
     nearest.and_then(|(distance, candidate)| (distance <= 2).then_some(candidate))
 }
 
 /// Like [`near`], but returns `None` if several candidates are equally close.
-pub(crate) fn unique_closest_match<'a>(
+pub fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
@@ -40,10 +34,7 @@ pub(crate) fn unique_closest_match<'a>(
 }
 
 /// Like [`near`], but returns all candidates that are equally close.
-pub(crate) fn list_nearest<'a>(
-    text: &str,
-    candidates: impl IntoIterator<Item = &'a str>,
-) -> Vec<&'a str> {
+pub fn list_nearest<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     let mut least = usize::MAX;
     let mut nearest = Vec::new();
     for (distance, candidate) in measure_candidates(text, candidates) {
@@ -59,7 +50,7 @@ pub(crate) fn list_nearest<'a>(
 }
 
 /// Rules out most candidates without computing an edit distance.
-pub(crate) fn is_worth_measuring(text: &str, candidate: &str) -> bool {
+pub fn is_worth_measuring(text: &str, candidate: &str) -> bool {
     candidate != text && may_be_near(text, candidate) && same_numbers(text, candidate)
 }
 
@@ -117,17 +108,17 @@ fn may_be_near(text: &str, candidate: &str) -> bool {
 
 /// Whether two names differ only in case, or by one inserted, deleted, replaced or transposed
 /// letter.
-pub(crate) fn differs_by_one_typo(a: &str, b: &str) -> bool {
+pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
     a.len().abs_diff(b.len()) <= 4
         && a.len() <= MAX_BYTES
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
 /// The only name that has each word, or `None` if several have it.
-pub(crate) struct WordIndex<'t>(HashMap<&'t str, Option<&'t str>>);
+pub struct WordIndex<'t>(HashMap<&'t str, Option<&'t str>>);
 
 impl<'t> WordIndex<'t> {
-    pub(crate) fn new(names: impl IntoIterator<Item = &'t str>) -> Self {
+    pub fn new(names: impl IntoIterator<Item = &'t str>) -> Self {
         let mut owners = HashMap::default();
         for name in names {
             for word in split_words(name) {
@@ -139,7 +130,7 @@ impl<'t> WordIndex<'t> {
 
     /// Whether a third name has a word of `name` that `other` lacks, as `m5.large` has one of
     /// `m6g.large` that `m6g.lrge` lacks.
-    pub(crate) fn has_known_word(&self, name: &str, other: &str) -> bool {
+    pub fn has_known_word(&self, name: &str, other: &str) -> bool {
         let words =
             split_words(name).filter(|word| split_words(other).all(|shared| shared != *word));
         words.filter_map(|word| self.0.get(word)).any(|owner| *owner != Some(name))
@@ -148,7 +139,7 @@ impl<'t> WordIndex<'t> {
 
 /// How a name differs from the intended one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Typo {
+pub enum Typo {
     Case,
     Dropped,
     /// One of two equal characters is missing, or the intended name has one too many.
@@ -160,7 +151,7 @@ pub(crate) enum Typo {
 }
 
 /// Returns the one typo that turns `intended` into `name`, if there is one.
-pub(crate) fn classify_typo(name: &str, intended: &str) -> Option<Typo> {
+pub fn classify_typo(name: &str, intended: &str) -> Option<Typo> {
     if name.len().abs_diff(intended.len()) > 1 || name == intended {
         return None;
     }
@@ -187,7 +178,7 @@ pub(crate) fn classify_typo(name: &str, intended: &str) -> Option<Typo> {
 /// Whether `name` is a typo of a region or zone. Different numbers or short words denote different
 /// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
-pub(crate) fn is_location_typo(name: &str, region: &str) -> bool {
+pub fn is_location_typo(name: &str, region: &str) -> bool {
     let name = name.to_lowercase();
     let region = region.to_lowercase();
     let parts = |text: &str, belongs: fn(char) -> bool| -> Vec<String> {

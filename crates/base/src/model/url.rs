@@ -4,7 +4,7 @@ use std::net::Ipv6Addr;
 
 /// The parts of a URL as they are written, without their delimiters. A missing part is empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct GoUrl<'t> {
+pub struct GoUrl<'t> {
     scheme: &'t str,
     /// The user and password.
     login: Option<&'t str>,
@@ -16,7 +16,7 @@ pub(crate) struct GoUrl<'t> {
 }
 
 impl<'t> GoUrl<'t> {
-    pub(crate) fn parse(text: &'t str) -> Option<Self> {
+    pub fn parse(text: &'t str) -> Option<Self> {
         let (text, fragment) = text.split_once('#').unwrap_or((text, ""));
         if text.bytes().any(|byte| byte.is_ascii_control()) || !has_valid_escapes(fragment) {
             return None;
@@ -48,16 +48,16 @@ impl<'t> GoUrl<'t> {
         self.scheme.eq_ignore_ascii_case("https")
     }
 
-    pub(crate) fn is_http_or_https(&self) -> bool {
+    pub fn is_http_or_https(&self) -> bool {
         self.is_https() || self.scheme.eq_ignore_ascii_case("http")
     }
 
-    pub(crate) fn has_user_query_or_fragment(&self) -> bool {
+    pub fn has_user_query_or_fragment(&self) -> bool {
         self.login.is_some() || !self.query.is_empty() || !self.fragment.is_empty()
     }
 
     /// Whether it can identify an issuer of tokens.
-    pub(crate) fn is_issuer(&self) -> bool {
+    pub fn is_issuer(&self) -> bool {
         self.is_https() && !self.has_user_query_or_fragment()
     }
 }
@@ -88,7 +88,7 @@ fn is_login(text: &str) -> bool {
 }
 
 /// Whether `text` is a host with an optional port. It may be empty.
-pub(crate) fn is_host(text: &str) -> bool {
+pub fn is_host(text: &str) -> bool {
     let is_port = |port: &str| port.bytes().all(|byte| byte.is_ascii_digit());
     let is_allowed =
         |byte: u8| is_authority_byte(byte) || !byte.is_ascii() || b"]<>\"".contains(&byte);

@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 
 /// The longest version text that Gardener accepts, in bytes
 /// (`docs/gardener/versions.md#version-numbers`).
-pub(crate) const MAX_VERSION_BYTES: usize = 256;
+pub const MAX_VERSION_BYTES: usize = 256;
 
 /// A version number. It borrows its pre-release and build metadata from the text it was read from,
 /// so that reading and comparing allocate nothing.
@@ -193,7 +193,7 @@ fn are_identifiers(text: &str) -> bool {
 /// Whether a text is a Kubernetes version of a profile: `^([0-9]+\.){2}[0-9]+$`
 /// (`docs/gardener/versions.md#kubernetes-versions`). Such a text may still not be a [`Version`]:
 /// its numbers are not bounded.
-pub(crate) fn is_kubernetes_version(text: &str) -> bool {
+pub fn is_kubernetes_version(text: &str) -> bool {
     let mut groups = 0;
     for group in text.split('.') {
         groups += 1;

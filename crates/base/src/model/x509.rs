@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use crate::base::calendar::days_in_month;
+use crate::calendar::days_in_month;
 use X509Error::{Malformed, Unreadable};
 
 /// The reason why Go rejects a certificate.

@@ -8,8 +8,8 @@ mod table;
 use std::fmt;
 use std::ops::RangeInclusive;
 
-pub use table::{Behavior, CHANGES};
-pub(crate) use table::{NEWER_KINDS, SHOOT_FEATURE_GATES};
+pub(crate) use table::NEWER_KINDS;
+pub use table::{Behavior, CHANGES, SHOOT_FEATURE_GATES};
 
 /// A Gardener 1.x release. The default is [`Self::NEWEST`] without the restrictions added after 1.150.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,7 +22,6 @@ pub struct GardenerRelease {
 
 /// A difference between a release and its predecessor.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ReleaseChange {
     /// The first minor release with the change.
     pub release: GardenerRelease,
@@ -36,7 +35,7 @@ pub struct ReleaseChange {
 
 /// A feature gate of the API server that affects only Shoots.
 #[derive(Debug)]
-pub(crate) struct ShootFeatureGate {
+pub struct ShootFeatureGate {
     pub name: &'static str,
     /// The behaviour that turns it on by default, if any.
     enabled_by: Option<Behavior>,
@@ -45,18 +44,17 @@ pub(crate) struct ShootFeatureGate {
 }
 
 impl ShootFeatureGate {
-    pub(crate) fn is_locked(&self, release: GardenerRelease) -> bool {
+    pub fn is_locked(&self, release: GardenerRelease) -> bool {
         self.locked_by.is_some_and(|behavior| release.has(behavior))
     }
 
-    pub(crate) fn is_on_by_default(&self, release: GardenerRelease) -> bool {
+    pub fn is_on_by_default(&self, release: GardenerRelease) -> bool {
         self.enabled_by.is_some_and(|behavior| release.has(behavior))
     }
 }
 
 /// What a [`ReleaseChange`] does. Fields are given by kinds and a path, with `[]` after each list.
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum ReleaseEffect {
     /// Introduces a behaviour, which the text describes.
     Introduces(Behavior, &'static str),
@@ -72,17 +70,17 @@ pub enum ReleaseEffect {
 
 impl GardenerRelease {
     /// The oldest release whose behaviour is known.
-    pub(crate) const OLDEST: Self = Self::new(134, 0);
+    pub const OLDEST: Self = Self::new(134, 0);
     /// The newest release whose behaviour was recorded. [`CHANGES`] also has later releases, as far
     /// as the documentation describes them.
     pub const NEWEST: Self = Self::new(table::RECORDED_MINOR, 0);
     /// The release of the first recordings, and of the extensions that cpcap knows without a version.
-    pub(crate) const SNAPSHOT: Self = Self::new(150, 0);
+    pub const SNAPSHOT: Self = Self::new(150, 0);
     /// The newest release in the table.
     pub(crate) const LAST_DESCRIBED: Self = CHANGES[CHANGES.len() - 1].release;
     /// Stands for 1.150 or any later release, if the user selects none. It accepts what one of them
     /// accepts.
-    pub(crate) const ASSUMED: Self = Self { is_assumed: true, ..Self::NEWEST };
+    pub const ASSUMED: Self = Self { is_assumed: true, ..Self::NEWEST };
 
     /// Returns release 1.`minor`.`patch`.
     #[must_use]
@@ -102,7 +100,7 @@ impl GardenerRelease {
         self.includes(behavior.change())
     }
 
-    pub(crate) fn includes(self, change: &ReleaseChange) -> bool {
+    pub fn includes(self, change: &ReleaseChange) -> bool {
         if self.is_assumed {
             return !change.is_stricter;
         }
@@ -120,21 +118,21 @@ impl GardenerRelease {
     }
 
     /// Whether the release is newer than the extensions that cpcap knows without a version.
-    pub(crate) fn is_newer_than_snapshots(self) -> bool {
+    pub fn is_newer_than_snapshots(self) -> bool {
         self.earliest().minor > Self::SNAPSHOT.minor
     }
 
     /// The oldest release that this one stands for.
-    pub(crate) fn earliest(self) -> Self {
+    pub fn earliest(self) -> Self {
         if self.is_assumed { Self::SNAPSHOT } else { self }
     }
 
-    pub(crate) fn is_assumed(self) -> bool {
+    pub fn is_assumed(self) -> bool {
         self.is_assumed
     }
 
     /// Whether the release is newer than every row of the table.
-    pub(crate) fn is_newer_than_described(self) -> bool {
+    pub fn is_newer_than_described(self) -> bool {
         self.minor > Self::LAST_DESCRIBED.minor
     }
 
@@ -150,7 +148,7 @@ impl GardenerRelease {
     }
 
     /// Explains how a release outside the known range is treated.
-    pub(crate) fn range_notice(self) -> Option<String> {
+    pub fn range_notice(self) -> Option<String> {
         if self.is_newer_than_described() {
             Some(format!(
                 "Gardener {self} is not supported yet; validating against {}",
@@ -221,18 +219,18 @@ impl Behavior {
 
     /// The first minor release with the behaviour.
     #[must_use]
-    pub(crate) const fn since(self) -> GardenerRelease {
+    pub const fn since(self) -> GardenerRelease {
         self.change().release
     }
 
     /// Returns a phrase such as "requires Gardener 1.149 or later".
-    pub(crate) fn requirement(self) -> String {
+    pub fn requirement(self) -> String {
         self.change().requirement()
     }
 }
 
 impl ReleaseChange {
-    pub(crate) fn requirement(&self) -> String {
+    pub fn requirement(&self) -> String {
         if self.release.is_newer_than_known() {
             return format!("requires a Gardener release after {}", GardenerRelease::NEWEST);
         }

@@ -9,8 +9,6 @@ use Behavior::*;
 
 /// A behaviour that older Gardener releases lack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "each variant is described by its row")]
 pub enum Behavior {
     InPlaceGate,
     CapabilitiesGate,
@@ -75,7 +73,7 @@ const UNRELEASED: u64 = RECORDED_MINOR + 1;
 pub(crate) const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
 
 /// The feature gates that affect only Shoots. Those for profiles are `config::GATES`.
-pub(crate) const SHOOT_FEATURE_GATES: &[ShootFeatureGate] = &[
+pub const SHOOT_FEATURE_GATES: &[ShootFeatureGate] = &[
     ShootFeatureGate {
         locked_by: Some(NginxIngressGateLocked),
         ..gate("DisableNginxIngressInShoot", Some(NginxIngressOffByDefault))

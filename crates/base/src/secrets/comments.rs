@@ -1,7 +1,7 @@
 //! Removes the comments of YAML and of Go templates from text that may not parse.
 
 /// Keeps whatever may be part of a value.
-pub(crate) fn strip_comments(text: &str) -> String {
+pub fn strip_comments(text: &str) -> String {
     let text = strip_template_comments(text);
     text.lines().flat_map(|line| [strip_line_comment(line), "\n"]).collect()
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::base::yaml;
+use crate::yaml;
 
 /// Replaces each string that is a map by its content.
 pub(super) fn parse_embedded(value: Value) -> Value {

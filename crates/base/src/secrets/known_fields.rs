@@ -1,7 +1,7 @@
 //! Decides whether the keys above a value are a reason to show it.
 
 use super::keys::is_public_section;
-use crate::base::model::schema::{Shape, list_field_shapes};
+use crate::model::schema::{Shape, list_field_shapes};
 
 /// Fields of Gardener's API whose names other programs use for anything, including credentials.
 /// They count only below a field that has them.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::keys::{KeyRole, names_authorization, names_credential};
 use super::text::{PRIVATE_KEY_BOUNDARY, declares_secret_kind, is_credential_comment};
 use super::{MapIdentity, Scope, Secrecy, ValueContext};
-use crate::base::sort::StableSort as _;
+use crate::sort::StableSort as _;
 
 const CONFLICT_START: &str = "<<<<<<<";
 const CONFLICT_SIDES: [&str; 3] = [CONFLICT_START, "|||||||", "======="];

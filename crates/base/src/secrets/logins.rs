@@ -9,7 +9,7 @@ use super::HIDDEN;
 const SUBJECT_PREFIXES: [&str; 5] = ["group", "mailto", "oidc", "serviceAccount", "system"];
 
 /// Replaces each login in `text`.
-pub(crate) fn hide_logins(text: &str) -> Cow<'_, str> {
+pub fn hide_logins(text: &str) -> Cow<'_, str> {
     let mut hidden = Cow::Borrowed(text);
     for login in find_logins(text).into_iter().rev() {
         hidden.to_mut().replace_range(login, HIDDEN);

@@ -11,11 +11,11 @@ use super::spans::merge;
 use super::template_code::list_code;
 use super::unknown_values::{FileKind, find_unknown_values, subtract_ranges};
 use super::{HIDDEN, SecretSpans};
-use crate::base::model::schema::resembles_field;
-use crate::base::source::{Source, Span};
-use crate::base::text::KnownSecrets;
+use crate::model::schema::resembles_field;
+use crate::source::{Source, Span};
+use crate::text::KnownSecrets;
 
-pub(crate) struct MaskedSource<'s> {
+pub struct MaskedSource<'s> {
     source: &'s Source,
     kind: FileKind,
     known: KnownSecrets,
@@ -32,7 +32,7 @@ struct Section {
 }
 
 impl<'s> MaskedSource<'s> {
-    pub(crate) fn new(source: &'s Source, kind: FileKind, known: KnownSecrets) -> Self {
+    pub fn new(source: &'s Source, kind: FileKind, known: KnownSecrets) -> Self {
         let text = source.text();
         let separators = memmem::find_iter(text.as_bytes(), "\n---\n").map(|offset| offset + 1);
         let mut sections = Vec::new();
@@ -45,14 +45,14 @@ impl<'s> MaskedSource<'s> {
     }
 
     /// Lists the ranges to hide in a line, in order. `marked` has the subjects of a finding.
-    pub(crate) fn find_hidden(&mut self, line: Range<usize>, marked: &[Span]) -> Vec<Range<usize>> {
+    pub fn find_hidden(&mut self, line: Range<usize>, marked: &[Span]) -> Vec<Range<usize>> {
         let mut hidden = self.find_unmarked_values(line.clone(), marked);
         hidden.extend(self.find_secrets(line));
         merge(hidden)
     }
 
     /// Returns a part of one line, with a word in place of each hidden value.
-    pub(crate) fn quote(&mut self, range: Range<usize>, marked: Span) -> String {
+    pub fn quote(&mut self, range: Range<usize>, marked: Span) -> String {
         let source = self.source;
         let line = source.line_span(source.line_index(Span::at(range.start).start)).range();
         let mut quoted = String::new();
@@ -67,7 +67,7 @@ impl<'s> MaskedSource<'s> {
     }
 
     /// Lists the values of a line that are shown only if they are marked.
-    pub(crate) fn list_unknown_values(&mut self, line: Range<usize>) -> &[Range<usize>] {
+    pub fn list_unknown_values(&mut self, line: Range<usize>) -> &[Range<usize>] {
         let values = self.unknown_values.entry(line.start);
         values.or_insert_with(|| find_unknown_values(self.source.text(), line, self.kind))
     }

@@ -8,7 +8,7 @@ const WORD_PARTS: [&str; 5] = ["secret", "passw", "token", "credential", "kubeco
 /// Whether a manifest, template or values file may define or feed a Secret. Such a file can pass a
 /// secret on under any key, so this asks for much less evidence than a single value does.
 /// Comments and the names of objects are no evidence.
-pub(crate) fn mentions_secrets(text: &str) -> bool {
+pub fn mentions_secrets(text: &str) -> bool {
     // Most files fail the first test, which is cheaper.
     has_sensitive_word(text) && has_sensitive_word(&strip_object_names(&strip_comments(text)))
 }

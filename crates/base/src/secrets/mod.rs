@@ -29,24 +29,24 @@ mod unchanged_values;
 mod unknown_values;
 mod values;
 
-pub(crate) use comments::strip_comments;
+pub use comments::strip_comments;
 use keys::KeyRole;
-pub(crate) use logins::hide_logins;
-pub(crate) use masked_source::MaskedSource;
-pub(crate) use mentions::mentions_secrets;
-pub(crate) use prefilter::may_hold_secrets;
-pub(crate) use spans::SecretSpans;
-pub(crate) use tracing::SecretInputs;
-pub(crate) use trees::LocatedValue;
-pub(crate) use unknown_values::{FileKind, find_unknown_values};
-pub(crate) use values::{ManifestText, ManifestValue};
+pub use logins::hide_logins;
+pub use masked_source::MaskedSource;
+pub use mentions::mentions_secrets;
+pub use prefilter::may_hold_secrets;
+pub use spans::SecretSpans;
+pub use tracing::SecretInputs;
+pub use trees::LocatedValue;
+pub use unknown_values::{FileKind, find_unknown_values};
+pub use values::{ManifestText, ManifestValue};
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::revisions::Revisions;
+use crate::model::cursor::Cursor;
+use crate::model::path::{FieldPath, PathStep};
+use crate::revisions::Revisions;
 
 /// What is printed instead of a secret.
-pub(crate) const HIDDEN: &str = "(hidden)";
+pub const HIDDEN: &str = "(hidden)";
 
 /// As the first item of a pair, it makes the second one secret.
 const AUTHORIZATION_HEADER: &str = "Authorization";
@@ -55,7 +55,7 @@ const HEADER_VALUE_KEYS: [&str; 3] = ["value", "values", "headerValue"];
 
 /// How much of a value must be hidden.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Secrecy {
+pub enum Secrecy {
     Public,
     /// The user and password of an address.
     Login,
@@ -64,7 +64,7 @@ pub(crate) enum Secrecy {
 
 /// What the enclosing keys and objects say about a value. The default is the root of a document.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct ValueContext {
+pub struct ValueContext {
     scope: Scope,
     /// The role of the innermost key.
     key: KeyRole,
@@ -132,13 +132,13 @@ impl<'t> MapIdentity<'t> {
 
 impl ValueContext {
     /// Returns the context of a field whose document is not at hand.
-    pub(crate) fn for_path(path: &FieldPath) -> Self {
+    pub fn for_path(path: &FieldPath) -> Self {
         let keys = path.steps().iter().filter_map(PathStep::name);
         keys.fold(Self::default(), |context, key| context.enter(key, MapIdentity::default()))
     }
 
     /// Returns the context of a value in its document.
-    pub(crate) fn locate(value: Cursor<'_>) -> Self {
+    pub fn locate(value: Cursor<'_>) -> Self {
         let tree = value.tree();
         let located = value.node().and_then(|node| LocatedValue::at(tree, tree.span(node)));
         let context = located.map(|located| located.context).unwrap_or_default();
@@ -193,12 +193,12 @@ impl ValueContext {
     }
 
     /// Returns the context for the two revisions of a value, which a Secret may have supplied.
-    pub(crate) fn for_values(self, values: Revisions<Cursor<'_>>) -> Self {
+    pub fn for_values(self, values: Revisions<Cursor<'_>>) -> Self {
         Self { is_withheld: values.into_iter().any(trees::has_known_secret), ..self }
     }
 
     /// Like [`Self::enter`], for a field of a map that has two revisions. The stricter one counts.
-    pub(crate) fn enter_field(self, key: &str, maps: Revisions<Cursor<'_>>) -> Self {
+    pub fn enter_field(self, key: &str, maps: Revisions<Cursor<'_>>) -> Self {
         let contexts = maps.map(|map| {
             self.enter(key, MapIdentity::read_for(key, |field| *map.field(field).optional_string()))
         });
@@ -207,13 +207,13 @@ impl ValueContext {
     }
 
     /// Returns the context of a scalar that differs between two revisions. `keys` lead to it.
-    pub(crate) fn for_changed_scalar(self, keys: &[&str]) -> Self {
+    pub fn for_changed_scalar(self, keys: &[&str]) -> Self {
         let is_known = known_fields::is_gardener_field(keys.iter().rev().copied());
         Self { is_withheld: self.is_withheld || self.is_unedited && !is_known, ..self }
     }
 
     /// Decides whether a scalar in this context is secret. `text` is its content.
-    pub(crate) fn classify(self, text: &str) -> Secrecy {
+    pub fn classify(self, text: &str) -> Secrecy {
         // Unlike other secret keys, these also name sections of ordinary settings.
         let is_bearer_value = match self.key {
             KeyRole::Authorization => true,
@@ -243,17 +243,17 @@ impl ValueContext {
 }
 
 /// Whether reports hide the value of a variable.
-pub(crate) fn is_secret_variable(name: &str, value: &str) -> bool {
+pub fn is_secret_variable(name: &str, value: &str) -> bool {
     ValueContext::default().enter(name, MapIdentity::default()).classify(value) == Secrecy::Secret
 }
 
 /// Returns a cell of a list as a message may quote it.
-pub(crate) fn mask_cell(cell: &str) -> String {
+pub fn mask_cell(cell: &str) -> String {
     ManifestText::new(ValueContext::default(), cell.to_owned()).to_string()
 }
 
 /// Returns a key as a message may quote it. Without a space after its colon, it includes its value.
-pub(crate) fn mask_key(key: &str) -> String {
+pub fn mask_key(key: &str) -> String {
     for (end, separator) in key.match_indices([':', '=']) {
         if is_secret_variable(&key[..end], &key[end + 1..]) {
             return format!("{}{separator}{HIDDEN}", &key[..end]);

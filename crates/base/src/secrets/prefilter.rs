@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use super::keys::{SIGNATURE_PREFIX, list_sensitive_words};
 use super::text::{BEARER_PREFIX, PRIVATE_KEY_BOUNDARY};
-use crate::base::source::Source;
+use crate::source::Source;
 
 /// The low five bits of an ASCII letter identify it, whatever its case.
 const LETTER_BITS: u32 = 5;
@@ -50,7 +50,7 @@ fn ends_with(letters: u64, word: u64) -> bool {
 
 /// Returns `false` only if no value or comment in `text` is secret, apart from logins. Like the
 /// classification of keys, this ignores everything but letters.
-pub(crate) fn may_hold_secrets(text: &str) -> bool {
+pub fn may_hold_secrets(text: &str) -> bool {
     // An escape or a `!!binary` tag can spell any word.
     if memchr::memchr2(b'\\', b'!', text.as_bytes()).is_some() {
         return true;
@@ -76,7 +76,8 @@ pub(crate) fn may_hold_secrets(text: &str) -> bool {
 
 impl Source {
     /// Returns `false` only if the file has no secret, apart from logins.
-    pub(crate) fn may_hold_secrets(&self) -> bool {
+    #[doc(hidden)]
+    pub fn may_hold_secrets(&self) -> bool {
         !self.known_secrets.is_empty()
             || *self.has_sensitive_words.get_or_init(|| may_hold_secrets(self.text()))
     }

@@ -5,19 +5,21 @@ use serde_json::Value;
 
 use super::keys::is_public_section;
 use super::{HIDDEN, SecretInputs};
-use crate::base::model::object::GROUP;
-use crate::base::source::{FileId, PublicNames, Source, Sources};
-use crate::base::text::KnownSecrets;
-use crate::base::yaml;
+use crate::model::object::GROUP;
+use crate::source::{FileId, PublicNames, Source, Sources};
+use crate::text::KnownSecrets;
+use crate::yaml;
 
 impl Sources {
     /// Returns the values of Secrets that a file has, or that have arrived in it.
-    pub(crate) fn find_known_secrets(&self, file: FileId) -> KnownSecrets {
+    #[doc(hidden)]
+    pub fn find_known_secrets(&self, file: FileId) -> KnownSecrets {
         self.get(file).known_secrets.without(|value| self.is_profile_name(value))
     }
 
     /// Returns the values of Secrets in all files.
-    pub(crate) fn list_known_secrets(&self) -> KnownSecrets {
+    #[doc(hidden)]
+    pub fn list_known_secrets(&self) -> KnownSecrets {
         let values = self.iter().flat_map(|(_, source)| source.known_secrets.values());
         let mut secrets = KnownSecrets::default();
         secrets.extend(values.cloned().collect());
@@ -26,7 +28,8 @@ impl Sources {
 
     /// Returns the secrets to replace in a message, where one may be the name of a pool, for example.
     /// None of them is part of the name of a file or an object, which a message has to show.
-    pub(crate) fn list_message_secrets(&self) -> KnownSecrets {
+    #[doc(hidden)]
+    pub fn list_message_secrets(&self) -> KnownSecrets {
         self.list_known_secrets().keep_distinctive().without(|value| {
             self.iter().any(|(_, source)| {
                 source.name().contains(value) || source.list_public_names().objects.contains(value)
@@ -41,12 +44,12 @@ impl Sources {
 
 impl KnownSecrets {
     /// Returns the name of an entry, unless it has a secret.
-    pub(crate) fn mask_name<'n>(&self, name: &'n str) -> &'n str {
+    pub fn mask_name<'n>(&self, name: &'n str) -> &'n str {
         if self.occur_in(name) { HIDDEN } else { name }
     }
 
     /// Replaces each secret in a message.
-    pub(crate) fn hide_in(&self, message: &mut String) {
+    pub fn hide_in(&self, message: &mut String) {
         for value in self.values() {
             if message.contains(value) {
                 *message = message.replace(value, HIDDEN);
@@ -57,7 +60,8 @@ impl KnownSecrets {
 
 impl Source {
     /// With `is_secret`, makes every value of the file count as the data of a Secret.
-    pub(crate) fn secret(mut self, is_secret: bool) -> Self {
+    #[doc(hidden)]
+    pub fn secret(mut self, is_secret: bool) -> Self {
         if is_secret {
             let mut values = SecretInputs::default();
             values.add_secret_file(self.text());

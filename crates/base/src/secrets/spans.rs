@@ -7,20 +7,20 @@ use super::lines::{ScannedLine, scan_lines};
 use super::logins::find_logins;
 use super::prefilter::may_hold_secrets;
 use super::trees::LocatedValue;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{self, ProblemKind, YamlDocument};
+use crate::sort::StableSort as _;
+use crate::yaml::{self, ProblemKind, YamlDocument};
 
 /// A syntax error can detach a value from a key that is this many lines away.
 const DAMAGE_REACH: usize = 2;
 
 #[derive(Debug, Default)]
-pub(crate) struct SecretSpans {
+pub struct SecretSpans {
     /// The ranges are sorted, and do not overlap.
     secret: Vec<Range<usize>>,
 }
 
 impl SecretSpans {
-    pub(crate) fn find(text: &str) -> Self {
+    pub fn find(text: &str) -> Self {
         if may_hold_secrets(text) { Self::search(text) } else { Self::find_only_logins(text) }
     }
 
@@ -129,7 +129,7 @@ impl SecretSpans {
     }
 
     /// Adds secrets that only the caller knows.
-    pub(crate) fn extend(&mut self, ranges: Vec<Range<usize>>) {
+    pub fn extend(&mut self, ranges: Vec<Range<usize>>) {
         self.secret.extend(ranges);
         self.secret = merge(std::mem::take(&mut self.secret));
     }
@@ -171,12 +171,12 @@ impl SecretSpans {
     }
 
     /// Lists the secrets of the text in which they were found.
-    pub(crate) fn list_secrets<'t>(&self, text: &'t str) -> Vec<&'t str> {
+    pub fn list_secrets<'t>(&self, text: &'t str) -> Vec<&'t str> {
         self.secret.iter().filter_map(|range| text.get(range.clone())).collect()
     }
 
     /// Whether a line, or any other range of bytes, has a secret.
-    pub(crate) fn overlap(&self, range: Range<usize>) -> bool {
+    pub fn overlap(&self, range: Range<usize>) -> bool {
         self.list_within(range).next().is_some()
     }
 

@@ -1,8 +1,8 @@
 use super::keys::list_sensitive_words;
 use super::prefilter::may_hold_secrets;
 use super::{FileKind, MaskedSource, SecretSpans, hide_logins};
-use crate::base::source::Source;
-use crate::base::text::KnownSecrets;
+use crate::source::Source;
+use crate::text::KnownSecrets;
 
 fn mask(text: &str) -> String {
     let mut bytes = text.as_bytes().to_vec();

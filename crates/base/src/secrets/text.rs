@@ -1,7 +1,7 @@
 //! Recognizes credentials within a string, such as a command line or a configuration file.
 
 use super::keys::{names_authorization, names_credential, names_signature};
-use crate::base::short_strings::find_any;
+use crate::short_strings::find_any;
 
 pub(super) const PRIVATE_KEY_BOUNDARY: &str = "PRIVATE KEY-----";
 pub(super) const BEARER_PREFIX: &str = "Bearer ";

@@ -13,31 +13,31 @@ use super::prefilter::may_hold_secrets;
 use super::unknown_values::{FileKind, find_unknown_values};
 use super::values::{enter_items, identify};
 use super::{Scope, Secrecy, ValueContext};
-use crate::base::text::MIN_SEARCHED_LENGTH;
-use crate::base::yaml;
+use crate::text::MIN_SEARCHED_LENGTH;
+use crate::yaml;
 
 /// A shorter part of an encoded text would be found by chance.
 const MIN_ENCODED_LENGTH: usize = 6;
 
 /// The secret values that a renderer gets.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SecretInputs(BTreeSet<String>);
+pub struct SecretInputs(BTreeSet<String>);
 
 impl SecretInputs {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(crate) fn to_vec(&self) -> Vec<String> {
+    pub fn to_vec(&self) -> Vec<String> {
         self.0.iter().cloned().collect()
     }
 
-    pub(crate) fn extend(&mut self, other: &Self) {
+    pub fn extend(&mut self, other: &Self) {
         self.0.extend(other.0.iter().cloned());
     }
 
     /// Adds all values of a file, which need not be valid YAML, but for the names of its objects.
-    pub(crate) fn add_secret_file(&mut self, text: &str) {
+    pub fn add_secret_file(&mut self, text: &str) {
         let mut found = Self::default();
         for line in text.lines() {
             for range in find_unknown_values(line, 0..line.len(), FileKind::Confidential) {
@@ -56,7 +56,7 @@ impl SecretInputs {
     }
 
     /// Adds the data of a Secret: one value, a document, or lines of assignments.
-    pub(crate) fn add_data(&mut self, text: &str) {
+    pub fn add_data(&mut self, text: &str) {
         // What SOPS has left in clear text is as public as any other file.
         if yaml::has_sops_metadata(text) {
             return self.add_file(text);
@@ -73,7 +73,7 @@ impl SecretInputs {
     }
 
     /// Adds the secrets among the values of a file.
-    pub(crate) fn add_file(&mut self, text: &str) {
+    pub fn add_file(&mut self, text: &str) {
         if !may_hold_secrets(text) {
             return;
         }
@@ -141,7 +141,7 @@ impl SecretInputs {
     }
 
     /// Lists the texts in a rendered manifest that have one of the values, in any case or in base64.
-    pub(crate) fn find_in(&self, manifest: &str) -> Vec<String> {
+    pub fn find_in(&self, manifest: &str) -> Vec<String> {
         if self.is_empty() {
             return Vec::new();
         }

@@ -4,13 +4,13 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use super::{MapIdentity, Secrecy, ValueContext};
-use crate::base::model::cursor::Cursor;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+use crate::model::cursor::Cursor;
+use crate::source::Span;
+use crate::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 /// A node with its context.
 #[derive(Clone, Copy)]
-pub(crate) struct LocatedValue<'t> {
+pub struct LocatedValue<'t> {
     tree: &'t Tree<'t>,
     pub node: NodeId,
     pub context: ValueContext,
@@ -22,7 +22,7 @@ impl<'t> LocatedValue<'t> {
     }
 
     /// Finds the value at `span`. The span of a key finds the value of that key.
-    pub(crate) fn at(tree: &'t Tree<'t>, span: Span) -> Option<Self> {
+    pub fn at(tree: &'t Tree<'t>, span: Span) -> Option<Self> {
         let mut value = Self::root(tree)?;
         let is_within = |outer: Span| outer != span && outer.contains(span);
         while is_within(tree.span(value.node)) {
@@ -61,13 +61,13 @@ impl<'t> LocatedValue<'t> {
         self.tree.string(self.tree.get(self.node, key)?.value)
     }
 
-    pub(crate) fn is_collection(self) -> bool {
+    pub fn is_collection(self) -> bool {
         let node = self.tree.node(self.tree.target(self.node));
         matches!(node.kind, NodeKind::Mapping(_) | NodeKind::Sequence(_))
     }
 
     /// Whether this is a scalar that must be hidden as a whole.
-    pub(crate) fn is_secret(self) -> bool {
+    pub fn is_secret(self) -> bool {
         let node = self.tree.target(self.node);
         let NodeKind::Scalar { text, .. } = self.tree.node(node).kind else {
             return false;
@@ -88,7 +88,7 @@ impl<'t> LocatedValue<'t> {
     }
 
     /// Lists the secret scalars in this value, including those of duplicate keys.
-    pub(crate) fn list_secrets(self) -> Vec<Self> {
+    pub fn list_secrets(self) -> Vec<Self> {
         let mut secrets = Vec::new();
         self.visit(|value, _| {
             if value.is_secret_where_written() {

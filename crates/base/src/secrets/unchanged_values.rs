@@ -10,8 +10,8 @@ use super::embedded::parse_embedded;
 use super::forms::is_harmless;
 use super::known_fields::is_gardener_field;
 use super::unknown_values::{FileKind, find_unknown_values};
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
+use crate::model::cursor::Cursor;
+use crate::revisions::Revisions;
 
 /// The scalars of a value and the lines of its texts, each with the keys that lead to it.
 type Parts = HashSet<(Vec<String>, String)>;

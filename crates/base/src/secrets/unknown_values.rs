@@ -8,8 +8,8 @@ use super::forms::{find_generated_words, is_harmless};
 use super::known_fields::{is_known_field, is_misplaced_field, is_typed_field};
 use super::line_values::{LineValue, SplitLine, list_pointer_keys, measure_column};
 use super::template_code::list_code;
-use crate::base::model::object::GROUP;
-use crate::base::source::Source;
+use crate::model::object::GROUP;
+use crate::source::Source;
 
 const SEPARATOR: &[u8] = b"\n---";
 /// The `path` of a JSON patch operation is at most this many lines after its `value`.
@@ -17,7 +17,7 @@ const POINTER_REACH: usize = 40;
 
 /// What a file says about all of its values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FileKind {
+pub enum FileKind {
     /// cpcap knows all of its fields or columns.
     Known,
     /// It has a Gardener object.
@@ -29,7 +29,8 @@ pub(crate) enum FileKind {
 }
 
 impl Source {
-    pub(crate) fn classify_for_excerpts(&self) -> FileKind {
+    #[doc(hidden)]
+    pub fn classify_for_excerpts(&self) -> FileKind {
         let is_table = [".csv", ".tsv"].iter().any(|ending| self.name().ends_with(ending));
         if self.is_confidential && !self.is_chart_template {
             FileKind::Confidential
@@ -48,11 +49,7 @@ fn mentions_gardener(text: &str) -> bool {
 }
 
 /// Lists the ranges to hide in `text[line]`, which has no line break.
-pub(crate) fn find_unknown_values(
-    text: &str,
-    line: Range<usize>,
-    kind: FileKind,
-) -> Vec<Range<usize>> {
+pub fn find_unknown_values(text: &str, line: Range<usize>, kind: FileKind) -> Vec<Range<usize>> {
     let content = text.get(line.clone()).unwrap_or_default();
     if kind == FileKind::Known || content.starts_with("---") {
         return Vec::new();

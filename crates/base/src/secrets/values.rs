@@ -10,12 +10,12 @@ use super::addresses::mask_address;
 use super::embedded::parse_embedded;
 use super::unchanged_values::hide_unchanged;
 use super::{HIDDEN, MapIdentity, Secrecy, ValueContext, hide_logins};
-use crate::base::revisions::Revisions;
+use crate::revisions::Revisions;
 
 /// A value of a manifest or of the settings, with what its path says about it. It displays as
 /// masked JSON. No method may return the original.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct ManifestValue<T = Value> {
+pub struct ManifestValue<T = Value> {
     value: T,
     context: ValueContext,
     /// The keys that lead to an edited field, whose unchanged parts need a reason to be shown.
@@ -23,47 +23,47 @@ pub(crate) struct ManifestValue<T = Value> {
 }
 
 /// A scalar, which displays without quotes.
-pub(crate) type ManifestText = ManifestValue<String>;
+pub type ManifestText = ManifestValue<String>;
 
 impl<T> ManifestValue<T> {
-    pub(crate) fn new(context: ValueContext, value: T) -> Self {
+    pub fn new(context: ValueContext, value: T) -> Self {
         Self { value, context, keys: None }
     }
 }
 
 impl ManifestText {
-    pub(crate) fn into_json(self) -> ManifestValue {
+    pub fn into_json(self) -> ManifestValue {
         ManifestValue::new(self.context, Value::String(self.value))
     }
 }
 
 impl ManifestValue {
-    pub(crate) fn from_document(root: Value) -> Self {
+    pub fn from_document(root: Value) -> Self {
         Self::new(ValueContext::default(), root)
     }
 
-    pub(crate) fn for_edited_field(context: ValueContext, keys: &[&str], value: Value) -> Self {
+    pub fn for_edited_field(context: ValueContext, keys: &[&str], value: Value) -> Self {
         let is_scalar = !value.is_object() && !value.is_array();
         let context = if is_scalar { context.for_changed_scalar(keys) } else { context };
         Self { value, context, keys: Some(keys.iter().map(|key| (*key).to_owned()).collect()) }
     }
 
     /// Returns the value without its secrets.
-    pub(crate) fn mask(&self) -> Value {
+    pub fn mask(&self) -> Value {
         mask_json(self.context, &self.value)
     }
 
-    pub(crate) fn is_public(&self) -> bool {
+    pub fn is_public(&self) -> bool {
         self.mask() == self.value
     }
 
     /// Returns null if there is no such field.
-    pub(crate) fn field(&self, key: &str) -> Self {
+    pub fn field(&self, key: &str) -> Self {
         Self::new(self.context.enter(key, identify(&self.value)), self.value[key].clone())
     }
 
     /// Returns nothing unless this is a list.
-    pub(crate) fn items(&self) -> Vec<Self> {
+    pub fn items(&self) -> Vec<Self> {
         let items = self.value.as_array().map_or(&[][..], Vec::as_slice);
         enter_items(self.context, items)
             .map(|(context, item)| Self::new(context, item.clone()))
@@ -71,20 +71,20 @@ impl ManifestValue {
     }
 
     /// Returns `None` unless this is a text with a line break.
-    pub(crate) fn count_lines(&self) -> Option<usize> {
+    pub fn count_lines(&self) -> Option<usize> {
         let text = self.value.as_str().filter(|text| text.contains('\n'))?;
         Some(text.lines().count())
     }
 
     /// Returns a key for grouping equal values.
-    pub(crate) fn fingerprint(&self) -> u64 {
+    pub fn fingerprint(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         self.value.to_string().hash(&mut hasher);
         hasher.finish()
     }
 
     /// Replaces each YAML or JSON document in a string by its content, so that it is compared by field.
-    pub(crate) fn parse_embedded(self) -> Self {
+    pub fn parse_embedded(self) -> Self {
         Self { value: parse_embedded(self.value), ..self }
     }
 }
@@ -92,7 +92,7 @@ impl ManifestValue {
 impl Revisions<Option<ManifestValue>> {
     /// Returns the old and the new value without their secrets, and without the unknown values that
     /// the change does not edit.
-    pub(crate) fn mask(&self) -> Revisions<Option<Value>> {
+    pub fn mask(&self) -> Revisions<Option<Value>> {
         let mut masked = self.as_ref().map(|value| value.as_ref().map(ManifestValue::mask));
         if let Some(keys) = self.iter().flatten().find_map(|value| value.keys.as_ref()) {
             let Revisions { old, new } = masked.clone().map(Option::unwrap_or_default);

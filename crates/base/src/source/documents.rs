@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use super::Source;
-use crate::base::yaml::{self, YamlDocument};
+use crate::yaml::{self, YamlDocument};
 
 #[derive(Debug, Default)]
 pub(super) struct ParsedText {
@@ -14,7 +14,8 @@ pub(super) struct ParsedText {
 
 impl Source {
     /// Like [`yaml::read`], but parses the text only once.
-    pub(crate) fn read_documents(&self) -> Vec<YamlDocument<'_>> {
+    #[doc(hidden)]
+    pub fn read_documents(&self) -> Vec<YamlDocument<'_>> {
         let text = self.text();
         let parse = || yaml::read(text).into_iter().map(YamlDocument::detach).collect();
         let documents = self.parsed.documents.get_or_init(parse);
@@ -22,7 +23,8 @@ impl Source {
     }
 
     /// Returns the result of [`yaml::isolate_blocks`] as a source of its own.
-    pub(crate) fn blocks(&self) -> &Self {
+    #[doc(hidden)]
+    pub fn blocks(&self) -> &Self {
         let isolate = || yaml::isolate_blocks(self.text(), &self.read_documents());
         self.parsed.blocks.get_or_init(|| Box::new(Self::new("", isolate())))
     }

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use super::{FileId, Sources};
-use crate::base::field_evidence::{DeclaredField, FieldEvidence, FieldScanner};
+use crate::field_evidence::{DeclaredField, FieldEvidence, FieldScanner};
 
 impl Sources {
     /// Applies to all files, including those that are added later. `base` are the files of the old
     /// revision, if there is one. The exports must have been added.
-    pub(crate) fn set_field_evidence(
+    #[doc(hidden)]
+    pub fn set_field_evidence(
         &mut self,
         declared: Vec<DeclaredField>,
         base: &[FileId],

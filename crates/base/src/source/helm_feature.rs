@@ -1,16 +1,16 @@
 //! Why `helm upgrade` may send something else than `helm template` prints.
 
-use crate::base::coverage::{GapCode, HELM_HOOK, RELEASE_STATE};
+use crate::coverage::{GapCode, HELM_HOOK, RELEASE_STATE};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum HelmFeature {
+pub enum HelmFeature {
     /// An expression whose value only the cluster knows, such as `lookup`.
     ReleaseState(&'static str),
     Hook,
 }
 
 impl HelmFeature {
-    pub(crate) fn code(self) -> GapCode {
+    pub fn code(self) -> GapCode {
         match self {
             Self::ReleaseState(_) => RELEASE_STATE,
             Self::Hook => HELM_HOOK,
@@ -20,7 +20,7 @@ impl HelmFeature {
 
 /// The feature that a rendered object depends on.
 #[derive(Clone, Debug)]
-pub(crate) struct HelmFeatureUse {
+pub struct HelmFeatureUse {
     pub feature: HelmFeature,
     /// A path in the repository.
     pub file: String,

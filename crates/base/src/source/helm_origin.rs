@@ -5,7 +5,8 @@ use super::{Source, Sources};
 impl Sources {
     /// Returns the path of a manifest's template within its chart, such as `/charts/aws/templates/profile.yaml`.
     /// An embedded manifest has the template of its wrapper.
-    pub(crate) fn find_helm_origin<'s>(&'s self, mut manifest: &'s Source) -> Option<&'s str> {
+    #[doc(hidden)]
+    pub fn find_helm_origin<'s>(&'s self, mut manifest: &'s Source) -> Option<&'s str> {
         if manifest.embedding.is_some() {
             let (wrapper, _) = manifest.path().rsplit_once('#')?;
             manifest = self

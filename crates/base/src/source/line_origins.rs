@@ -2,23 +2,23 @@
 
 use std::ops::Range;
 
-use crate::base::source::Span;
+use crate::source::Span;
 
 /// A one-based line and column, with its byte offset. Each saturates in a very large file.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct FilePosition {
+pub struct FilePosition {
     pub line: u32,
     pub column: u32,
     pub byte: u32,
 }
 
 impl FilePosition {
-    pub(crate) const START: Self = Self { line: 1, column: 1, byte: 0 };
+    pub const START: Self = Self { line: 1, column: 1, byte: 0 };
 }
 
 /// The original positions of a text that lacks some lines and some indentation.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LineOrigins {
+pub struct LineOrigins {
     runs: Vec<Run>,
     /// The number of spaces that were removed after each line break.
     indents: Vec<u8>,
@@ -35,7 +35,7 @@ struct Run {
 
 impl LineOrigins {
     /// Records that the text from `offset` on was at `start`.
-    pub(crate) fn start_run(&mut self, offset: usize, start: FilePosition) {
+    pub fn start_run(&mut self, offset: usize, start: FilePosition) {
         self.runs.push(Run {
             offset: Span::at(offset).start,
             start,
@@ -44,23 +44,17 @@ impl LineOrigins {
     }
 
     /// Like [`Self::start_run`], for reformatted text. All of it maps to `start`.
-    pub(crate) fn start_reformatted_run(&mut self, offset: usize, start: FilePosition) {
+    pub fn start_reformatted_run(&mut self, offset: usize, start: FilePosition) {
         self.runs.push(Run { offset: Span::at(offset).start, start, first_indent: None });
     }
 
     /// Records the indentation that was removed from the next line of the current run.
-    pub(crate) fn push_indent(&mut self, spaces: usize) {
+    pub fn push_indent(&mut self, spaces: usize) {
         self.indents.push(u8::try_from(spaces).unwrap_or(u8::MAX));
     }
 
     /// Records that `range` of `text`, whose origins are `other`, was copied to `offset`.
-    pub(crate) fn copy_run(
-        &mut self,
-        offset: usize,
-        other: &Self,
-        text: &str,
-        range: Range<usize>,
-    ) {
+    pub fn copy_run(&mut self, offset: usize, other: &Self, text: &str, range: Range<usize>) {
         let (start, first) = other.locate(text, range.start);
         self.start_run(offset, start);
         let lines = memchr::memchr_iter(b'\n', &text.as_bytes()[range]).count();
@@ -68,7 +62,7 @@ impl LineOrigins {
     }
 
     /// Records that the whole text of `other` was copied to `offset`.
-    pub(crate) fn append(&mut self, offset: usize, other: &Self) {
+    pub fn append(&mut self, offset: usize, other: &Self) {
         let offset = Span::at(offset).start;
         let indents = Span::at(self.indents.len()).start;
         self.runs.extend(other.runs.iter().map(|run| Run {
@@ -80,7 +74,7 @@ impl LineOrigins {
     }
 
     /// The original position of a byte of `text`.
-    pub(crate) fn position(&self, text: &str, offset: usize) -> FilePosition {
+    pub fn position(&self, text: &str, offset: usize) -> FilePosition {
         self.locate(text, offset).0
     }
 

@@ -5,28 +5,28 @@ mod field_evidence;
 mod helm_feature;
 mod helm_origin;
 mod line_origins;
-pub(crate) mod rendering;
+pub mod rendering;
 mod revisions;
-pub(crate) mod units;
+pub mod units;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
-use crate::base::coverage::GapCode;
-use crate::base::deployment::{Deployment, OwnedObjectKey, ShootGates};
-use crate::base::encoding::FileEncoding;
-use crate::base::field_evidence::FieldEvidence;
-use crate::base::machine_catalog::MachineCatalogs;
-use crate::base::release::GardenerRelease;
-use crate::base::text::{KnownSecrets, Substitution};
+use crate::coverage::GapCode;
+use crate::deployment::{Deployment, OwnedObjectKey, ShootGates};
+use crate::encoding::FileEncoding;
+use crate::field_evidence::FieldEvidence;
+use crate::machine_catalog::MachineCatalogs;
+use crate::release::GardenerRelease;
+use crate::text::{KnownSecrets, Substitution};
 
 use documents::ParsedText;
 
-pub use crate::base::text::Span;
-pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
-pub(crate) use line_origins::{FilePosition, LineOrigins};
-pub(crate) use revisions::FileChange;
+pub use crate::text::Span;
+pub use helm_feature::{HelmFeature, HelmFeatureUse};
+pub use line_origins::{FilePosition, LineOrigins};
+pub use revisions::FileChange;
 
 /// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -61,25 +61,35 @@ pub struct Source {
     text: Arc<String>,
     release: GardenerRelease,
     shoot_gates: ShootGates,
-    pub(crate) field_evidence: FieldEvidence,
-    pub(crate) machine_catalogs: Option<Arc<MachineCatalogs>>,
+    #[doc(hidden)]
+    pub field_evidence: FieldEvidence,
+    #[doc(hidden)]
+    pub machine_catalogs: Option<Arc<MachineCatalogs>>,
     encoding: FileEncoding,
     searched: bool,
     is_escaped: bool,
     patch_of: Option<String>,
     rendered_from: Option<Arc<[FileId]>>,
-    pub(crate) embedding: Option<Embedding>,
+    #[doc(hidden)]
+    pub embedding: Option<Embedding>,
     /// Whether this is the profile of a ManagedCloudProfile whose synchronized entries are unknown.
-    pub(crate) lacks_synchronized_entries: bool,
+    #[doc(hidden)]
+    pub lacks_synchronized_entries: bool,
     /// Any value may be the data of a Secret, so excerpts show only those that they point to.
-    pub(crate) is_confidential: bool,
+    #[doc(hidden)]
+    pub is_confidential: bool,
     /// A renderer may put any value into a Secret, so not even a syntax error quotes one.
-    pub(crate) may_feed_secrets: bool,
+    #[doc(hidden)]
+    pub may_feed_secrets: bool,
     /// Whether the file is a template of a chart that is not rendered.
-    pub(crate) is_chart_template: bool,
-    pub(crate) substitution: Substitution,
-    pub(crate) known_secrets: KnownSecrets,
-    pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
+    #[doc(hidden)]
+    pub is_chart_template: bool,
+    #[doc(hidden)]
+    pub substitution: Substitution,
+    #[doc(hidden)]
+    pub known_secrets: KnownSecrets,
+    #[doc(hidden)]
+    pub helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
     /// The positions in the file, if the text is an example that was converted to a manifest.
     converted: Option<Arc<LineOrigins>>,
@@ -137,7 +147,7 @@ const BLOCK: usize = 1024;
 
 /// How a manifest was embedded in the object that it was extracted from.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Embedding {
+pub enum Embedding {
     /// As a YAML map at this location.
     Inline(Place),
     /// As a string. The surrounding lines may be secret, so excerpts do not show them.
@@ -146,19 +156,22 @@ pub(crate) enum Embedding {
 
 impl Source {
     /// The Gardener release that the manifests in this file are validated against.
-    pub(crate) fn release(&self) -> GardenerRelease {
+    #[doc(hidden)]
+    pub fn release(&self) -> GardenerRelease {
         self.release
     }
 
     /// The release and the feature gates of the garden that this file belongs to.
-    pub(crate) fn server_settings(&self) -> Deployment {
+    #[doc(hidden)]
+    pub fn server_settings(&self) -> Deployment {
         let mut deployment = Deployment { release: self.release, ..Deployment::default() };
         deployment.set_shoot_gates(self.shoot_gates);
         deployment
     }
 
     /// Creates the source `NAME#label` for a manifest that was extracted from this one.
-    pub(crate) fn embedded(&self, label: &str, text: String, embedding: Embedding) -> Self {
+    #[doc(hidden)]
+    pub fn embedded(&self, label: &str, text: String, embedding: Embedding) -> Self {
         Self {
             name: format!("{}#{label}", self.name),
             path: Some(format!("{}#{}", self.path(), label.replace('/', "_"))),
@@ -215,45 +228,54 @@ impl Source {
     }
 
     /// Marks the text as cut from an export. It has either all Shoots or all other objects.
-    pub(crate) fn stored(self, origins: LineOrigins, has_shoots: bool) -> Self {
+    #[doc(hidden)]
+    pub fn stored(self, origins: LineOrigins, has_shoots: bool) -> Self {
         Self { stored: Some(Arc::new(StoredText { origins, has_shoots })), ..self }
     }
 
     /// Whether the objects in the text are facts about a cluster, rather than manifests.
     /// Replaces the text, but keeps reporting the positions in the file.
-    pub(crate) fn convert(&self, text: String, origins: LineOrigins) -> Self {
+    #[doc(hidden)]
+    pub fn convert(&self, text: String, origins: LineOrigins) -> Self {
         Self { converted: Some(Arc::new(origins)), ..self.with_text(text) }
     }
 
-    pub(crate) fn is_converted(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_converted(&self) -> bool {
         self.converted.is_some()
     }
 
-    pub(crate) fn is_stored(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_stored(&self) -> bool {
         self.stored.is_some()
     }
 
-    pub(crate) fn has_stored_shoots(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_stored_shoots(&self) -> bool {
         self.stored.as_ref().is_some_and(|stored| stored.has_shoots) && !self.text.is_empty()
     }
 
     /// Whether another file stands in for an object of this one.
-    pub(crate) fn is_superseded(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
+    #[doc(hidden)]
+    pub fn is_superseded(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
         self.superseded.as_ref().is_some_and(|keys| keys.contains(&key()))
     }
 
     /// Whether an object of this export also has a manifest.
-    pub(crate) fn has_manifest(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
+    #[doc(hidden)]
+    pub fn has_manifest(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
         self.with_manifest.as_ref().is_some_and(|keys| keys.contains(&key()))
     }
 
     /// Records the encoding of the file.
-    pub(crate) fn with_encoding(self, encoding: FileEncoding) -> Self {
+    #[doc(hidden)]
+    pub fn with_encoding(self, encoding: FileEncoding) -> Self {
         Self { encoding, ..self }
     }
 
     /// The encoding in which edits must be written.
-    pub(crate) fn encoding(&self) -> &FileEncoding {
+    #[doc(hidden)]
+    pub fn encoding(&self) -> &FileEncoding {
         &self.encoding
     }
 
@@ -330,12 +352,14 @@ impl Source {
     }
 
     /// Prefixes the display name with a revision.
-    pub(crate) fn in_revision(self, label: Option<&str>) -> Self {
+    #[doc(hidden)]
+    pub fn in_revision(self, label: Option<&str>) -> Self {
         let Some(label) = label else { return self };
         Self { name: format!("{label}:{}", self.name), revision_length: label.len() + 1, ..self }
     }
 
-    pub(crate) fn name_without_revision(&self) -> &str {
+    #[doc(hidden)]
+    pub fn name_without_revision(&self) -> &str {
         &self.name[self.revision_length..]
     }
 
@@ -346,7 +370,8 @@ impl Source {
     }
 
     /// The directory whose search found this file.
-    pub(crate) fn search_root(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn search_root(&self) -> Option<&str> {
         self.root.as_deref()
     }
 
@@ -376,7 +401,8 @@ impl Source {
     }
 
     /// Whether the directory of `other` contains this file, at any depth.
-    pub(crate) fn is_below_directory_of(&self, other: &Self) -> bool {
+    #[doc(hidden)]
+    pub fn is_below_directory_of(&self, other: &Self) -> bool {
         common_directories(self.path(), other.path()) == split_directories(other.path()).count()
     }
 
@@ -452,7 +478,8 @@ impl Source {
     }
 
     /// The offset of a byte in the file, from which the text of stored objects is cut.
-    pub(crate) fn file_offset(&self, offset: u32) -> u32 {
+    #[doc(hidden)]
+    pub fn file_offset(&self, offset: u32) -> u32 {
         let stored = self.stored.as_ref();
         stored.map_or(offset, |stored| stored.origins.position(&self.text, offset as usize).byte)
     }
@@ -488,7 +515,7 @@ fn count_characters(bytes: &[u8]) -> u32 {
 
 /// When an [`InputGap`] makes the verdict unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum GapEffect {
+pub enum GapEffect {
     /// Never.
     Note,
     /// If a profile changes in a way that can affect its users.
@@ -499,7 +526,7 @@ pub(crate) enum GapEffect {
 
 /// A file that may define or modify Gardener objects, but whose effect is missing from the input.
 #[derive(Clone, Debug)]
-pub(crate) struct InputGap {
+pub struct InputGap {
     /// A source that has the file's name, and blank lines in place of its contents.
     pub file: FileId,
     /// The first line concerned, counted from 1.
@@ -521,13 +548,7 @@ pub(crate) struct InputGap {
 
 impl InputGap {
     /// Creates a gap that does not fail the check.
-    pub(crate) fn note(
-        file: FileId,
-        line: usize,
-        code: GapCode,
-        message: String,
-        help: &str,
-    ) -> Self {
+    pub fn note(file: FileId, line: usize, code: GapCode, message: String, help: &str) -> Self {
         Self {
             file,
             line,
@@ -548,15 +569,20 @@ impl InputGap {
 pub struct Sources {
     files: Vec<Arc<Source>>,
     deployment: Deployment,
-    pub(crate) gaps: Vec<InputGap>,
+    #[doc(hidden)]
+    pub gaps: Vec<InputGap>,
     /// How deployers apply the objects.
-    pub(crate) units: Arc<units::LandscapeUnits>,
-    pub(crate) renderings: Arc<Vec<Arc<rendering::Rendering>>>,
-    pub(crate) probes: Option<Arc<rendering::Probes>>,
+    #[doc(hidden)]
+    pub units: Arc<units::LandscapeUnits>,
+    #[doc(hidden)]
+    pub renderings: Arc<Vec<Arc<rendering::Rendering>>>,
+    #[doc(hidden)]
+    pub probes: Option<Arc<rendering::Probes>>,
     /// The files that differ, if these are two revisions of a repository.
     changes: Option<Arc<BTreeMap<FileId, FileChange>>>,
     /// Whether the new revision is an edit in memory, which was not rendered.
-    pub(crate) has_planned_edits: bool,
+    #[doc(hidden)]
+    pub has_planned_edits: bool,
 }
 
 impl Sources {
@@ -617,7 +643,8 @@ impl Sources {
     }
 
     /// Takes the files of a clone to which more have been added, and none of its other state.
-    pub(crate) fn add_files_of(&mut self, clone: &Self) {
+    #[doc(hidden)]
+    pub fn add_files_of(&mut self, clone: &Self) {
         self.files.clone_from(&clone.files);
     }
 
@@ -628,7 +655,8 @@ impl Sources {
     }
 
     /// The text at a place.
-    pub(crate) fn slice(&self, place: Place) -> &str {
+    #[doc(hidden)]
+    pub fn slice(&self, place: Place) -> &str {
         self.get(place.file).slice(place.span)
     }
 
@@ -646,7 +674,8 @@ impl Sources {
     }
 
     /// Replaces the text of a ManagedCloudProfile's profile with one that has synchronized entries.
-    pub(crate) fn add_synchronized_entries(&mut self, id: FileId, text: String, is_complete: bool) {
+    #[doc(hidden)]
+    pub fn add_synchronized_entries(&mut self, id: FileId, text: String, is_complete: bool) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             *source = Arc::new(Source {
                 lacks_synchronized_entries: !is_complete,
@@ -656,7 +685,8 @@ impl Sources {
     }
 
     /// Applies to all files, including those that are added later.
-    pub(crate) fn add_known_secrets(&mut self, id: FileId, values: Vec<String>) {
+    #[doc(hidden)]
+    pub fn add_known_secrets(&mut self, id: FileId, values: Vec<String>) {
         if !values.is_empty()
             && let Some(source) = self.files.get_mut(id.0 as usize)
         {
@@ -664,7 +694,8 @@ impl Sources {
         }
     }
 
-    pub(crate) fn mark_as_feeding_secrets(&mut self, id: FileId) {
+    #[doc(hidden)]
+    pub fn mark_as_feeding_secrets(&mut self, id: FileId) {
         if let Some(source) = self.files.get_mut(id.0 as usize)
             && !source.may_feed_secrets
         {
@@ -673,13 +704,15 @@ impl Sources {
     }
 
     /// Records that any value of a file may be the data of a Secret.
-    pub(crate) fn mark_confidential(&mut self, id: FileId) {
+    #[doc(hidden)]
+    pub fn mark_confidential(&mut self, id: FileId) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             Arc::make_mut(source).is_confidential = true;
         }
     }
 
-    pub(crate) fn set_machine_catalogs(&mut self, catalogs: &Arc<MachineCatalogs>) {
+    #[doc(hidden)]
+    pub fn set_machine_catalogs(&mut self, catalogs: &Arc<MachineCatalogs>) {
         self.deployment.machine_catalogs = Some(Arc::clone(catalogs));
         for file in &mut self.files {
             Arc::make_mut(file).machine_catalogs = Some(Arc::clone(catalogs));
@@ -687,14 +720,16 @@ impl Sources {
     }
 
     /// Leaves objects of a file out of every landscape that is decoded from it.
-    pub(crate) fn supersede(&mut self, id: FileId, keys: HashSet<OwnedObjectKey>) {
+    #[doc(hidden)]
+    pub fn supersede(&mut self, id: FileId, keys: HashSet<OwnedObjectKey>) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             Arc::make_mut(source).superseded = Some(Arc::new(keys));
         }
     }
 
     /// Records the objects of an export that also have a manifest.
-    pub(crate) fn link_manifests(&mut self, export: FileId, keys: HashSet<OwnedObjectKey>) {
+    #[doc(hidden)]
+    pub fn link_manifests(&mut self, export: FileId, keys: HashSet<OwnedObjectKey>) {
         if let Some(source) = self.files.get_mut(export.0 as usize) {
             Arc::make_mut(source).with_manifest = (!keys.is_empty()).then(|| Arc::new(keys));
         }

@@ -8,7 +8,7 @@ use std::sync::{Arc, OnceLock};
 use super::{FileId, Place, Sources, Span};
 
 /// Repeats one render, within the limits of the first one. It never writes to the user's files.
-pub(crate) trait Rerender: Debug + Send + Sync + RefUnwindSafe {
+pub trait Rerender: Debug + Send + Sync + RefUnwindSafe {
     /// Returns the rendered documents. `edited` replaces the texts in `sources`. Without `validates`,
     /// Helm skips the values schema.
     fn render(
@@ -26,7 +26,7 @@ pub(crate) trait Rerender: Debug + Send + Sync + RefUnwindSafe {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RenderFailure {
+pub enum RenderFailure {
     /// The renderer rejects the input.
     Broken,
     /// It could not run, or reached a limit.
@@ -35,7 +35,7 @@ pub(crate) enum RenderFailure {
 
 /// Why the output of a chart may vary from run to run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Volatility {
+pub enum Volatility {
     #[default]
     None,
     Random,
@@ -45,7 +45,7 @@ pub(crate) enum Volatility {
 
 /// One Helm release or Kustomize build of the newer revision.
 #[derive(Debug)]
-pub(crate) struct Rendering {
+pub struct Rendering {
     /// The chart or the kustomization.
     pub target: String,
     pub is_helm: bool,
@@ -59,7 +59,7 @@ pub(crate) struct Rendering {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct DataFile {
+pub struct DataFile {
     pub file: FileId,
     pub extent: DataExtent,
     /// The values and patches in the objects that the file defines.
@@ -74,7 +74,7 @@ pub(crate) struct DataFile {
 
 /// How a renderer gets a file as a whole.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum DataExtent {
+pub enum DataExtent {
     /// As values, or as an input of a build.
     Input,
     /// A template reads it, and may parse it.
@@ -87,7 +87,7 @@ pub(crate) enum DataExtent {
 
 /// The field of a deployer's object, ConfigMap or Secret that has values or a patch, as a map or in a string.
 #[derive(Clone, Debug)]
-pub(crate) struct TextSelector {
+pub struct TextSelector {
     pub kind: String,
     /// As the object is rendered. An overlay may have added a prefix or a suffix.
     pub name: String,
@@ -98,19 +98,19 @@ pub(crate) struct TextSelector {
 
 impl TextSelector {
     /// `path` has dots between its keys.
-    pub(crate) fn for_values(kind: &str, name: &str, path: &str) -> Self {
+    pub fn for_values(kind: &str, name: &str, path: &str) -> Self {
         let path = path.split('.').map(str::to_owned).collect();
         Self { kind: kind.to_owned(), name: name.to_owned(), path, is_patch: false }
     }
 
-    pub(crate) fn for_patch(kind: &str, name: &str, path: &str) -> Self {
+    pub fn for_patch(kind: &str, name: &str, path: &str) -> Self {
         Self { is_patch: true, ..Self::for_values(kind, name, path) }
     }
 }
 
 /// What further renders have shown about the inputs. Only commands that report findings ask for it.
 #[derive(Debug, Default)]
-pub(crate) struct Probes {
+pub struct Probes {
     pub mistakes: Vec<InputMistake>,
     /// By the position of the rendering.
     pub marked: Vec<MarkedRenders>,
@@ -119,7 +119,7 @@ pub(crate) struct Probes {
 }
 
 impl Probes {
-    pub(crate) fn list_confirmed(&self) -> impl Iterator<Item = &InputMistake> {
+    pub fn list_confirmed(&self) -> impl Iterator<Item = &InputMistake> {
         let mistakes = self.mistakes.iter();
         mistakes.filter(|mistake| !matches!(mistake.kind, InputMistakeKind::Unchecked { .. }))
     }
@@ -127,7 +127,7 @@ impl Probes {
 
 /// The renders of one source that show origins. Each is made when a finding needs it.
 #[derive(Debug, Default)]
-pub(crate) struct MarkedRenders {
+pub struct MarkedRenders {
     pub strings: OnceLock<MarkedOutput>,
     /// Once all are used, the other guesses stay untested.
     pub trials: [OnceLock<MarkedOutput>; 16],
@@ -135,7 +135,7 @@ pub(crate) struct MarkedRenders {
 
 /// What is rendered if some keys and values of the inputs end with a marker.
 #[derive(Debug)]
-pub(crate) struct MarkedOutput {
+pub struct MarkedOutput {
     /// What a trial was asked to test.
     pub guesses: Vec<Place>,
     /// What has a marker, with the number of objects that it reaches.
@@ -145,7 +145,7 @@ pub(crate) struct MarkedOutput {
 }
 
 #[derive(Debug)]
-pub(crate) struct MarkedObject {
+pub struct MarkedObject {
     /// The manifest without the markers.
     pub text: String,
     /// The offset at which each marker has arrived, in ascending order, and what it stands for.
@@ -154,13 +154,13 @@ pub(crate) struct MarkedObject {
 
 impl MarkedObject {
     /// Whether a marked text inside `place` reaches it.
-    pub(crate) fn has_arrival(&self, place: Place) -> bool {
+    pub fn has_arrival(&self, place: Place) -> bool {
         let mut origins = self.markers.iter().map(|(_, origin)| origin);
         origins.any(|origin| origin.file == place.file && place.span.contains(origin.span))
     }
 
     /// Lists the marked inputs that have reached a key or value.
-    pub(crate) fn list_origins(&self, span: Span) -> Vec<Place> {
+    pub fn list_origins(&self, span: Span) -> Vec<Place> {
         let count = |end: usize| self.markers.partition_point(|(offset, _)| *offset <= end);
         let inside = &self.markers[count(span.range().start)..count(span.range().end)];
         inside.iter().map(|(_, place)| *place).collect()
@@ -169,7 +169,7 @@ impl MarkedObject {
 
 /// Something in a values file or patch that the renderer loses.
 #[derive(Clone, Debug)]
-pub(crate) struct InputMistake {
+pub struct InputMistake {
     pub place: Place,
     pub kind: InputMistakeKind,
     /// The position of the rendering that confirms it.
@@ -179,7 +179,7 @@ pub(crate) struct InputMistake {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum InputMistakeKind {
+pub enum InputMistakeKind {
     DuplicateKey {
         first: Span,
         lacks_dash: bool,
@@ -222,7 +222,8 @@ pub(crate) enum InputMistakeKind {
 
 impl Sources {
     /// A finding marks only the start of a secret.
-    pub(crate) fn has_input_mistake(&self, place: Place) -> bool {
+    #[doc(hidden)]
+    pub fn has_input_mistake(&self, place: Place) -> bool {
         let mut mistakes = self.probes.iter().flat_map(|probes| probes.list_confirmed());
         mistakes.any(|mistake| {
             mistake.place.file == place.file && mistake.place.span.start == place.span.start
@@ -231,10 +232,8 @@ impl Sources {
 
     /// Lists the renderings that may have produced a manifest, with their positions. There are
     /// none unless the inputs have been probed.
-    pub(crate) fn list_renderings(
-        &self,
-        manifest: FileId,
-    ) -> impl Iterator<Item = (usize, &Rendering)> {
+    #[doc(hidden)]
+    pub fn list_renderings(&self, manifest: FileId) -> impl Iterator<Item = (usize, &Rendering)> {
         let inputs = self.get(manifest).rendered_from().unwrap_or_default();
         let positions =
             self.probes.as_ref().and_then(|probes| probes.by_entry.get(inputs.first()?));

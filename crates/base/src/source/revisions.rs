@@ -6,7 +6,7 @@ use super::{FileId, Sources};
 
 /// The part that a file has in a change. A file that both revisions share has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FileChange {
+pub enum FileChange {
     Added,
     Removed,
     /// The file is the old revision of `new`.
@@ -20,23 +20,26 @@ pub(crate) enum FileChange {
 }
 
 impl FileChange {
-    pub(crate) fn is_in_base(self) -> bool {
+    pub fn is_in_base(self) -> bool {
         matches!(self, Self::Removed | Self::Before { .. })
     }
 }
 
 impl Sources {
     /// Records that the files come from two revisions, even if none of them differs.
-    pub(crate) fn mark_as_revisions(&mut self) {
+    #[doc(hidden)]
+    pub fn mark_as_revisions(&mut self) {
         self.changes.get_or_insert_default();
     }
 
-    pub(crate) fn has_revisions(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_revisions(&self) -> bool {
         self.changes.is_some()
     }
 
     /// Records a changed file. It counts as added or removed until its counterpart is known.
-    pub(crate) fn record_change(&mut self, old: Option<FileId>, new: Option<FileId>) {
+    #[doc(hidden)]
+    pub fn record_change(&mut self, old: Option<FileId>, new: Option<FileId>) {
         let changes = Arc::make_mut(self.changes.get_or_insert_default());
         match (old, new) {
             (Some(old), Some(new)) => changes
@@ -47,12 +50,14 @@ impl Sources {
         }
     }
 
-    pub(crate) fn changes(&self) -> impl Iterator<Item = (FileId, FileChange)> {
+    #[doc(hidden)]
+    pub fn changes(&self) -> impl Iterator<Item = (FileId, FileChange)> {
         let changes = self.changes.iter().flat_map(|changes| changes.iter());
         changes.map(|(file, change)| (*file, *change))
     }
 
-    pub(crate) fn change_of(&self, file: FileId) -> Option<FileChange> {
+    #[doc(hidden)]
+    pub fn change_of(&self, file: FileId) -> Option<FileChange> {
         self.changes.as_ref()?.get(&file).copied()
     }
 }

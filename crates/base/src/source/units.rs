@@ -6,13 +6,13 @@
 use std::collections::{HashMap, HashSet};
 use std::fmt;
 
-use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::source::{Place, Sources};
+use crate::deployment::{ApplyMode, OwnedObjectKey};
+use crate::source::{Place, Sources};
 
 /// The units of a landscape in two revisions. An object that is in no unit is applied in the
 /// landscape's mode and in any order, and is deleted together with its manifest.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LandscapeUnits {
+pub struct LandscapeUnits {
     /// `None` if only one revision was loaded.
     pub old: Option<RevisionUnits>,
     pub new: RevisionUnits,
@@ -20,7 +20,7 @@ pub(crate) struct LandscapeUnits {
 
 /// Identifies a unit in both revisions.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct UnitId {
+pub struct UnitId {
     /// The kind of the deployer's object, such as `HelmRelease`.
     pub kind: &'static str,
     pub namespace: String,
@@ -38,7 +38,7 @@ impl fmt::Display for UnitId {
 
 /// The cluster that a unit names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Destination {
+pub struct Destination {
     pub name: String,
     /// Two names are two clusters, but an address may belong to any.
     pub is_address: bool,
@@ -49,7 +49,7 @@ pub(crate) struct Destination {
 /// What one Flux Kustomization, HelmRelease or Argo CD Application applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "independent settings")]
-pub(crate) struct ApplyUnit {
+pub struct ApplyUnit {
     pub id: UnitId,
     /// The object that generates the unit, such as an ApplicationSet. The unit is deleted with it.
     pub generator: Option<UnitId>,
@@ -79,17 +79,17 @@ pub(crate) struct ApplyUnit {
 
 impl ApplyUnit {
     /// Identifies the object in the repository that the unit comes from.
-    pub(crate) fn owner(&self) -> &UnitId {
+    pub fn owner(&self) -> &UnitId {
         self.generator.as_ref().unwrap_or(&self.id)
     }
 
     /// Whether `other` is this unit in another revision, and is not deleted and created in between.
-    pub(crate) fn is_same(&self, other: &Self) -> bool {
+    pub fn is_same(&self, other: &Self) -> bool {
         self.id == other.id && self.generator == other.generator
     }
 
     /// Stands for the deployer's object that applies a directory, if that is not in the repository.
-    pub(crate) fn for_directory(path: &str, mode: ApplyMode) -> Self {
+    pub fn for_directory(path: &str, mode: ApplyMode) -> Self {
         Self {
             id: UnitId { kind: "the deployer of", namespace: String::new(), name: path.to_owned() },
             generator: None,
@@ -110,7 +110,7 @@ impl ApplyUnit {
 
 /// How a unit treats one of its objects.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct UnitMember {
+pub struct UnitMember {
     pub key: OwnedObjectKey,
     /// Overrides the mode of the unit.
     pub mode: Option<ApplyMode>,
@@ -132,7 +132,7 @@ pub(crate) struct UnitMember {
 
 impl UnitMember {
     /// Describes an object for which its unit makes no exception.
-    pub(crate) fn new(key: OwnedObjectKey) -> Self {
+    pub fn new(key: OwnedObjectKey) -> Self {
         Self {
             key,
             mode: None,
@@ -149,7 +149,7 @@ impl UnitMember {
 
 /// Which requests a unit sends for an object.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum UpdatePolicy {
+pub enum UpdatePolicy {
     #[default]
     CreateAndUpdate,
     CreateOnly,
@@ -158,18 +158,18 @@ pub(crate) enum UpdatePolicy {
 
 /// An object, together with its unit.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Membership<'u> {
+pub struct Membership<'u> {
     pub unit: &'u ApplyUnit,
     pub member: &'u UnitMember,
 }
 
 impl Membership<'_> {
     /// Whether the manifest is sent for an object that exists.
-    pub(crate) fn is_updated(self) -> bool {
+    pub fn is_updated(self) -> bool {
         !self.unit.is_suspended && self.member.updates == UpdatePolicy::CreateAndUpdate
     }
 
-    pub(crate) fn is_created(self) -> bool {
+    pub fn is_created(self) -> bool {
         !self.unit.is_suspended && self.member.updates != UpdatePolicy::Never
     }
 
@@ -180,7 +180,7 @@ impl Membership<'_> {
 
 /// The units of one revision.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct RevisionUnits {
+pub struct RevisionUnits {
     units: Vec<ApplyUnit>,
     by_id: HashMap<UnitId, usize>,
     /// The positions of the units that have an object, each with its position among their members
@@ -190,7 +190,7 @@ pub(crate) struct RevisionUnits {
 }
 
 impl RevisionUnits {
-    pub(crate) fn new(units: Vec<ApplyUnit>) -> Self {
+    pub fn new(units: Vec<ApplyUnit>) -> Self {
         let mut index = Self::default();
         for (position, unit) in units.iter().enumerate() {
             index.by_id.insert(unit.id.clone(), position);
@@ -203,22 +203,22 @@ impl RevisionUnits {
         Self { units, ..index }
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         !self.has_members
     }
 
-    pub(crate) fn get(&self, id: &UnitId) -> Option<&ApplyUnit> {
+    pub fn get(&self, id: &UnitId) -> Option<&ApplyUnit> {
         self.units.get(*self.by_id.get(id)?)
     }
 
-    pub(crate) fn memberships(&self) -> impl Iterator<Item = Membership<'_>> {
+    pub fn memberships(&self) -> impl Iterator<Item = Membership<'_>> {
         self.units
             .iter()
             .flat_map(|unit| unit.members.iter().map(move |member| Membership { unit, member }))
     }
 
     /// Lists the units that have an object. Several may include the same profile.
-    pub(crate) fn find_all(&self, key: &OwnedObjectKey) -> Vec<Membership<'_>> {
+    pub fn find_all(&self, key: &OwnedObjectKey) -> Vec<Membership<'_>> {
         let places = self.by_object.get(key).into_iter().flatten();
         let to_membership = |&(position, number): &(usize, usize)| {
             let unit: &ApplyUnit = &self.units[position];
@@ -232,14 +232,14 @@ impl RevisionUnits {
     }
 
     /// Returns the unit of an object, preferring one that updates it.
-    pub(crate) fn find(&self, key: &OwnedObjectKey) -> Option<Membership<'_>> {
+    pub fn find(&self, key: &OwnedObjectKey) -> Option<Membership<'_>> {
         self.find_all(key)
             .into_iter()
             .min_by_key(|found| (!found.is_updated(), !found.is_created()))
     }
 
     /// Lists the units that `unit` waits for, directly or not. In a cycle, that includes itself.
-    pub(crate) fn list_dependencies<'u>(&'u self, unit: &'u ApplyUnit) -> Vec<&'u ApplyUnit> {
+    pub fn list_dependencies<'u>(&'u self, unit: &'u ApplyUnit) -> Vec<&'u ApplyUnit> {
         let mut found = Vec::new();
         let mut seen = HashSet::new();
         let mut pending: Vec<&UnitId> = unit.after.iter().rev().collect();
@@ -256,12 +256,12 @@ impl RevisionUnits {
 }
 
 impl LandscapeUnits {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.new.is_empty() && self.old.as_ref().is_none_or(RevisionUnits::is_empty)
     }
 
     /// Whether a unit of the old revision deletes an object once it no longer has its manifest.
-    pub(crate) fn deletes(&self, old: Membership<'_>) -> bool {
+    pub fn deletes(&self, old: Membership<'_>) -> bool {
         let successor = self.new.get(&old.unit.id);
         let keeps_unit = |sibling: &ApplyUnit| {
             sibling.generator_keeps_units && sibling.generator == old.unit.generator
@@ -274,7 +274,7 @@ impl LandscapeUnits {
     }
 
     /// Whether a unit has or had the object, and none sends an update for it.
-    pub(crate) fn withholds_updates(&self, key: &OwnedObjectKey) -> bool {
+    pub fn withholds_updates(&self, key: &OwnedObjectKey) -> bool {
         match self.new.find(key) {
             Some(found) => !found.is_updated(),
             None => self.old.iter().any(|old| old.find(key).is_some()),
@@ -284,7 +284,8 @@ impl LandscapeUnits {
 
 impl Sources {
     /// Returns how an object is applied: in the selected mode, or else in that of its unit.
-    pub(crate) fn apply_mode(&self, key: impl FnOnce() -> OwnedObjectKey) -> ApplyMode {
+    #[doc(hidden)]
+    pub fn apply_mode(&self, key: impl FnOnce() -> OwnedObjectKey) -> ApplyMode {
         let deployment = self.deployment();
         let is_selected =
             !deployment.is_apply_mode_assumed || deployment.apply_mode != ApplyMode::default();
@@ -296,7 +297,8 @@ impl Sources {
     }
 
     /// Returns the mode of the landscape's first profile.
-    pub(crate) fn profile_apply_mode(&self) -> ApplyMode {
+    #[doc(hidden)]
+    pub fn profile_apply_mode(&self) -> ApplyMode {
         let mut keys = self.units.new.memberships().map(|found| &found.member.key);
         match keys.find(|key| !key.is_shoot()) {
             Some(key) => self.apply_mode(|| key.clone()),

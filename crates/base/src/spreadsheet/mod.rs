@@ -1,7 +1,7 @@
 //! Reads CSV as spreadsheets, PowerShell and the clouds' CLIs save it, for machine catalogs and
 //! image lists.
 
-pub(crate) mod numbers;
+pub mod numbers;
 
 use std::cmp::Reverse;
 
@@ -13,12 +13,12 @@ const MAX_LEADING_BYTES: usize = 256 << 10;
 const END_MARKER: &str = "end";
 
 /// A row that has a value. Its cells are trimmed, and any white space within them is one space.
-pub(crate) struct Row {
+pub struct Row {
     pub line: u32,
     pub cells: Vec<String>,
 }
 
-pub(crate) struct Spreadsheet {
+pub struct Spreadsheet {
     /// The prepared text, with the [`END_MARKER`].
     text: String,
     delimiter: u8,
@@ -28,14 +28,14 @@ pub(crate) struct Spreadsheet {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum RowError {
+pub enum RowError {
     UnclosedQuote { line: u32 },
     TooManyCells { line: u32, count: usize },
 }
 
 impl Spreadsheet {
     /// Finds the row, and the delimiter, for which `count_known` recognizes the most headings.
-    pub(crate) fn open(text: &str, count_known: impl Fn(&[String]) -> usize) -> Option<Self> {
+    pub fn open(text: &str, count_known: impl Fn(&[String]) -> usize) -> Option<Self> {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         // Each of several joined files can have a byte order mark.
         let text = text.replace("\n\u{feff}", "\n");
@@ -70,7 +70,7 @@ impl Spreadsheet {
     }
 
     /// Returns the rows below the headings. None has more cells than there are headings.
-    pub(crate) fn rows(&self) -> impl Iterator<Item = Result<Row, RowError>> {
+    pub fn rows(&self) -> impl Iterator<Item = Result<Row, RowError>> {
         let width = self.headings.cells.len();
         let mut records = read_records(&self.text, self.delimiter).peekable();
         std::iter::from_fn(move || {

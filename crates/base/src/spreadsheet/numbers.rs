@@ -5,7 +5,7 @@ const MARKS: [char; 2] = ['.', ','];
 const GROUP_SEPARATORS: [char; 3] = [' ', '\'', '’'];
 
 /// A number, and the text that follows it.
-pub(crate) struct Measurement<'c> {
+pub struct Measurement<'c> {
     /// The decimal reading comes first. `1.536` and `1,536` also have a second one, 1536.
     pub readings: Vec<f64>,
     pub unit: &'c str,
@@ -13,7 +13,7 @@ pub(crate) struct Measurement<'c> {
 
 impl<'c> Measurement<'c> {
     /// Returns `None` unless `cell` starts with a well-formed number.
-    pub(crate) fn parse(cell: &'c str) -> Option<Self> {
+    pub fn parse(cell: &'c str) -> Option<Self> {
         let cell = cell.trim_prefix('+');
         let unit = cell.trim_start_matches(|character: char| {
             character.is_ascii_digit()

@@ -1,10 +1,10 @@
 //! Recognizes line breaks, and the other characters that a reader cannot see.
 
 /// YAML accepts LF, CRLF and CR line endings.
-pub(crate) const LINE_BREAKS: [char; 2] = ['\n', '\r'];
+pub const LINE_BREAKS: [char; 2] = ['\n', '\r'];
 
 /// Returns the first line ending in `text`, or LF if there is none.
-pub(crate) fn detect_newline(text: &str) -> &'static str {
+pub fn detect_newline(text: &str) -> &'static str {
     match memchr::memchr2(b'\n', b'\r', text.as_bytes()).map(|offset| &text[offset..]) {
         Some(rest) if rest.starts_with("\r\n") => "\r\n",
         Some(rest) if rest.starts_with('\r') => "\r",
@@ -13,7 +13,7 @@ pub(crate) fn detect_newline(text: &str) -> &'static str {
 }
 
 /// Returns the start of the line after `offset`, or the end of the text.
-pub(crate) fn next_line(text: &str, offset: usize) -> usize {
+pub fn next_line(text: &str, offset: usize) -> usize {
     let rest = text.get(offset..).unwrap_or_default();
     rest.find(LINE_BREAKS)
         .map_or(text.len(), |end| offset + end + detect_newline(&rest[end..]).len())
@@ -21,7 +21,7 @@ pub(crate) fn next_line(text: &str, offset: usize) -> usize {
 
 /// Whether a character is a control, bidirectional or invisible character, or looks like a space
 /// without being one.
-pub(crate) fn is_invisible_or_control(character: char) -> bool {
+pub fn is_invisible_or_control(character: char) -> bool {
     match character {
         ' '..='~' | '\n' | '\t' => false,
         // Spaces that YAML does not treat as whitespace.

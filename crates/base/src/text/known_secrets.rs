@@ -4,7 +4,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::base::sort::StableSort as _;
+use crate::sort::StableSort as _;
 
 /// A shorter value would be found inside unrelated ones.
 pub(crate) const MIN_SEARCHED_LENGTH: usize = 4;
@@ -14,10 +14,10 @@ const MAX_WORD_LENGTH: usize = 15;
 
 /// The values are sorted by length, so that one that contains another comes first.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct KnownSecrets(Option<Arc<[String]>>);
+pub struct KnownSecrets(Option<Arc<[String]>>);
 
 impl KnownSecrets {
-    pub(crate) fn extend(&mut self, mut values: Vec<String>) {
+    pub fn extend(&mut self, mut values: Vec<String>) {
         values.extend_from_slice(self.values());
         values.retain(|value| !value.is_empty());
         values.stable_sort_by(|left, right| right.len().cmp(&left.len()).then(left.cmp(right)));
@@ -34,22 +34,22 @@ impl KnownSecrets {
         secrets
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_none()
     }
 
     /// Whether a value is one of the secrets, or contains one.
-    pub(crate) fn occur_in(&self, text: &str) -> bool {
+    pub fn occur_in(&self, text: &str) -> bool {
         self.values().iter().any(|value| value == text || find_value(value, text).next().is_some())
     }
 
     /// Returns the positions of the secrets in a part of the file.
-    pub(crate) fn find_ranges(&self, text: &str) -> Vec<Range<usize>> {
+    pub fn find_ranges(&self, text: &str) -> Vec<Range<usize>> {
         self.values().iter().flat_map(|value| find_value(value, text)).collect()
     }
 
     /// Drops the secrets that could be one of cpcap's own words, numbers or field paths.
-    pub(crate) fn keep_distinctive(&self) -> Self {
+    pub fn keep_distinctive(&self) -> Self {
         self.without(|value| {
             value.len() < MIN_DISTINCTIVE_LENGTH
                 || is_word(value)
@@ -58,7 +58,7 @@ impl KnownSecrets {
         })
     }
 
-    pub(crate) fn values(&self) -> &[String] {
+    pub fn values(&self) -> &[String] {
         self.0.as_deref().unwrap_or_default()
     }
 }

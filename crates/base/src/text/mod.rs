@@ -5,8 +5,8 @@ mod known_secrets;
 mod span;
 mod substitution;
 
-pub(crate) use characters::{LINE_BREAKS, detect_newline, is_invisible_or_control, next_line};
-pub(crate) use known_secrets::{KnownSecrets, MIN_SEARCHED_LENGTH};
-pub(crate) use span::LONGEST;
-pub use span::Span;
-pub(crate) use substitution::Substitution;
+pub use characters::{LINE_BREAKS, detect_newline, is_invisible_or_control, next_line};
+pub use known_secrets::KnownSecrets;
+pub(crate) use known_secrets::MIN_SEARCHED_LENGTH;
+pub use span::{LONGEST, Span};
+pub use substitution::Substitution;

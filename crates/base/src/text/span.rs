@@ -13,7 +13,7 @@ pub struct Span {
 const OTHER_FILE_BIT: u32 = 1 << 31;
 
 /// The maximum size of a source file, in bytes.
-pub(crate) const LONGEST: u32 = OTHER_FILE_BIT - 1;
+pub const LONGEST: u32 = OTHER_FILE_BIT - 1;
 
 impl Span {
     /// Creates a span. Offsets saturate at `LONGEST`; callers reject larger files.
@@ -68,7 +68,8 @@ impl Span {
     }
 
     /// Whether `inner` lies within the span.
-    pub(crate) fn contains(self, inner: Self) -> bool {
+    #[doc(hidden)]
+    pub fn contains(self, inner: Self) -> bool {
         self.start <= inner.start && inner.end <= self.end
     }
 

@@ -3,7 +3,7 @@
 /// Which placeholders may still be replaced before a text reaches the API server. Each level
 /// includes the earlier ones, and the placeholders of later levels are plain text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Substitution {
+pub enum Substitution {
     /// Only values that SOPS has encrypted.
     Decryption,
     /// `${NAME}`, as Flux replaces it.

@@ -3,13 +3,13 @@
 use serde_json::Value;
 
 use super::{NodeId, NodeKind, Style, Tree, YamlDocument, read};
-use crate::base::text::{LINE_BREAKS, Span, next_line};
+use crate::text::{LINE_BREAKS, Span, next_line};
 
 const SEPARATOR: &[u8] = b"---";
 
 impl Tree<'_> {
     /// Returns the lines of a literal block scalar, or the JSON in a quoted string without escapes.
-    pub(crate) fn find_block(&self, node: NodeId) -> Option<Span> {
+    pub fn find_block(&self, node: NodeId) -> Option<Span> {
         let span = self.span(node).range();
         if let NodeKind::Scalar { style: Style::Literal, .. } = self.node(node).kind {
             let [start, end] = [span.start, span.end].map(|offset| next_line(self.text(), offset));
@@ -22,7 +22,7 @@ impl Tree<'_> {
         (is_json && !inner.contains([quote, '\\'])).then(|| Span::new(span.start + 1, span.end - 1))
     }
 
-    pub(crate) fn list_blocks(&self) -> impl Iterator<Item = Span> {
+    pub fn list_blocks(&self) -> impl Iterator<Item = Span> {
         self.ids().filter_map(|node| self.find_block(node))
     }
 }
@@ -46,7 +46,7 @@ pub(crate) fn isolate_blocks(text: &str, documents: &[YamlDocument<'_>]) -> Stri
 }
 
 /// Replaces each string that has YAML with its documents, up to `depth` levels of strings.
-pub(crate) fn parse_strings(value: Value, depth: usize) -> Value {
+pub fn parse_strings(value: Value, depth: usize) -> Value {
     match value {
         Value::String(text) if depth > 0 && text.contains([':', '\n']) => {
             let parse = |document: &YamlDocument<'_>| {

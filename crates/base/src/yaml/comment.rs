@@ -2,10 +2,10 @@
 //! spans.
 
 use super::{NodeId, NodeKind, Style, Tree, YamlDocument};
-use crate::base::text::Span;
+use crate::text::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Comment {
+pub struct Comment {
     /// From its `#` to the end of the line.
     pub span: Span,
     /// The line contains only comments.
@@ -15,7 +15,7 @@ pub(crate) struct Comment {
 /// Finds comments of the form `# word …`, even after another comment on the line. Costs one search
 /// if `word` does not occur.
 #[must_use]
-pub(crate) fn comments(text: &str, documents: &[YamlDocument<'_>], word: &str) -> Vec<Comment> {
+pub fn comments(text: &str, documents: &[YamlDocument<'_>], word: &str) -> Vec<Comment> {
     let hashes: Vec<usize> = memchr::memmem::find_iter(text.as_bytes(), word)
         .filter_map(|offset| hash_before(text, offset))
         .collect();
@@ -24,7 +24,7 @@ pub(crate) fn comments(text: &str, documents: &[YamlDocument<'_>], word: &str) -
 
 /// Finds all comments, each extending to the end of its line.
 #[must_use]
-pub(crate) fn all_comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<Comment> {
+pub fn all_comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<Comment> {
     let hashes = memchr::memchr_iter(b'#', text.as_bytes())
         .filter(|hash| starts_comment(text, *hash))
         .collect();

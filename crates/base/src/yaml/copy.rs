@@ -6,11 +6,11 @@ use std::borrow::Cow;
 
 use serde_json::Value as Json;
 
-use crate::base::text::Span;
-use crate::base::yaml::tree::{NodeId, NodeKind, NodeValue, Style, Tree};
+use crate::text::Span;
+use crate::yaml::tree::{NodeId, NodeKind, NodeValue, Style, Tree};
 
 /// A step of the path of a [`ValueEdit`].
-pub(crate) trait EditStep: PartialEq {
+pub trait EditStep: PartialEq {
     /// The key, for a step into a mapping.
     fn key(&self) -> Option<&str>;
     /// The index in the original, for a step into a sequence. An index past the end appends.
@@ -26,7 +26,7 @@ impl Tree<'_> {
     /// `text` is the source of this tree, and `edits` must be sorted by path. An added value is
     /// located at the nearest enclosing key.
     #[must_use]
-    pub(crate) fn edited_copy<'s, S: EditStep>(
+    pub fn edited_copy<'s, S: EditStep>(
         &self,
         text: &'s str,
         root: NodeId,

@@ -5,7 +5,7 @@
 
 use super::comment::all_comments;
 use super::text::{TextError, detect_utf16};
-use crate::base::encoding::FileEncoding;
+use crate::encoding::FileEncoding;
 
 /// Decodes a file. A UTF-8 byte order mark remains part of the text.
 ///
@@ -16,9 +16,7 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, (TextError, String)> {
 }
 
 /// Like [`decode_text`], but also returns the encoding in which to write the file back.
-pub(crate) fn decode_with_encoding(
-    bytes: Vec<u8>,
-) -> Result<(String, FileEncoding), (TextError, String)> {
+pub fn decode_with_encoding(bytes: Vec<u8>) -> Result<(String, FileEncoding), (TextError, String)> {
     let lossy = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     if let Some(big_endian) = detect_utf16(&bytes) {
         return FileEncoding::decode_utf16(&bytes)

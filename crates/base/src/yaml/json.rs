@@ -7,11 +7,11 @@ use super::build::MAX_DEPTH;
 use super::resolve::{ResolvedScalar, json_literal};
 use super::tree::{NodeId, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, YamlDocument, merge};
-use crate::base::sort::StableSort as _;
-use crate::base::text::Span;
+use crate::sort::StableSort as _;
+use crate::text::Span;
 
 /// Whether kubectl tries to parse `text` as JSON first.
-pub(crate) fn looks_like_json(text: &str) -> bool {
+pub fn looks_like_json(text: &str) -> bool {
     skip_preamble(text).starts_with('{')
 }
 

@@ -1,12 +1,12 @@
 //! Finds the path from a document's root to a byte offset.
 
-use crate::base::text::Span;
+use crate::text::Span;
 
 use super::{NodeId, NodeKind, Tree};
 
 /// A step into a collection, as it is written: aliases and merges are not followed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TreeStep {
+pub enum TreeStep {
     /// To the entry of a mapping with this key and value.
     Key(NodeId, NodeId),
     /// To this element of a sequence.
@@ -14,7 +14,7 @@ pub(crate) enum TreeStep {
 }
 
 impl TreeStep {
-    pub(crate) fn key(self) -> Option<NodeId> {
+    pub fn key(self) -> Option<NodeId> {
         match self {
             Self::Key(key, _) => Some(key),
             Self::Item(..) => None,
@@ -22,14 +22,14 @@ impl TreeStep {
     }
 
     /// The value or the item.
-    pub(crate) fn node(self) -> NodeId {
+    pub fn node(self) -> NodeId {
         let (Self::Key(_, node) | Self::Item(_, node)) = self;
         node
     }
 }
 
 /// The innermost key or value at an offset.
-pub(crate) struct Location {
+pub struct Location {
     pub node: NodeId,
     /// Set if `node` is a key.
     pub value: Option<NodeId>,
@@ -40,7 +40,7 @@ pub(crate) struct Location {
 }
 
 impl Tree<'_> {
-    pub(crate) fn locate(&self, offset: u32) -> Option<Location> {
+    pub fn locate(&self, offset: u32) -> Option<Location> {
         let steps = self.way_to(offset);
         let mut collections = Vec::from_iter(steps.iter().rev().map(|step| step.node()));
         collections.push(self.root()?);
@@ -52,13 +52,13 @@ impl Tree<'_> {
     }
 
     /// The value that `keys` lead to from a map.
-    pub(crate) fn follow(&self, map: NodeId, keys: &[&str]) -> Option<NodeId> {
+    pub fn follow(&self, map: NodeId, keys: &[&str]) -> Option<NodeId> {
         keys.iter().try_fold(map, |map, key| Some(self.get(map, key)?.value))
     }
 
     /// The path to an offset. Children are in source order, so each step is a binary search.
     #[must_use]
-    pub(crate) fn way_to(&self, offset: u32) -> Vec<TreeStep> {
+    pub fn way_to(&self, offset: u32) -> Vec<TreeStep> {
         let mut steps = Vec::new();
         let mut node = self.root();
         while let Some(step) = node.and_then(|node| self.step_towards(node, offset)) {
@@ -89,7 +89,7 @@ impl Tree<'_> {
 
     /// Whether `span` covers just a key, or a key and its scalar value.
     #[must_use]
-    pub(crate) fn is_entry(&self, span: Span) -> bool {
+    pub fn is_entry(&self, span: Span) -> bool {
         let steps = self.way_to(span.start);
         matches!(steps.last(), Some(TreeStep::Key(key, _)) if self.span(*key).start == span.start)
             && steps == self.way_to(span.end.saturating_sub(1))

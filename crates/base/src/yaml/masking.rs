@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::tree::{NodeKind, Style};
 use super::{YamlDocument, placeholder, template};
-use crate::base::text::{Span, Substitution};
+use crate::text::{Span, Substitution};
 
 /// The Go template actions that `end` closes.
 const BLOCK_ACTIONS: [&str; 5] = ["block", "define", "if", "range", "with"];
@@ -20,7 +20,7 @@ struct MaskedText {
 
 /// Parses like [`read`](super::read), but takes the placeholders that `level` replaces for unknown
 /// values. A document that is valid only with such values is used if `accepts` agrees.
-pub(crate) fn read_with_placeholders<'s>(
+pub fn read_with_placeholders<'s>(
     text: &'s str,
     level: Substitution,
     accepts: &dyn Fn(&YamlDocument<'s>) -> bool,
@@ -29,7 +29,7 @@ pub(crate) fn read_with_placeholders<'s>(
 }
 
 /// Like [`read_with_placeholders`], for the `documents` that were read from `text`.
-pub(crate) fn accept_placeholders<'s>(
+pub fn accept_placeholders<'s>(
     mut documents: Vec<YamlDocument<'s>>,
     text: &'s str,
     level: Substitution,

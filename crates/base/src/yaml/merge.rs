@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use super::resolve::{self, ResolvedScalar};
 use super::tree::{MappingEntry, NodeId, NodeKind, NodeValue, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, number};
-use crate::base::short_strings::strings_equal;
+use crate::short_strings::strings_equal;
 
 /// Up to this many keys are compared pair by pair; more are hashed.
 const MAX_UNINDEXED_KEYS: usize = 16;

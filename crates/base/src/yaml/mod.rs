@@ -31,35 +31,30 @@ mod write;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use blocks::{isolate_blocks, parse_strings};
-pub(crate) use comment::{Comment, all_comments, comments};
-pub(crate) use copy::EditStep;
-pub use decode::decode_text;
-pub(crate) use decode::decode_with_encoding;
-pub(crate) use json::looks_like_json;
-pub(crate) use locate::{Location, TreeStep};
-pub(crate) use masking::{accept_placeholders, read_with_placeholders};
-pub(crate) use placeholder::{
+pub(crate) use blocks::isolate_blocks;
+pub use blocks::parse_strings;
+pub use comment::{Comment, all_comments, comments};
+pub use copy::EditStep;
+pub use decode::{decode_text, decode_with_encoding};
+pub use json::looks_like_json;
+pub use locate::{Location, TreeStep};
+pub use masking::{accept_placeholders, read_with_placeholders};
+pub use placeholder::{
     find_placeholders, may_have_markers, replace_placeholders, scan_placeholders,
 };
-pub(crate) use problem::{ProblemKind, SyntaxProblem};
-pub(crate) use resolve::base64;
-pub(crate) use sops::has_sops_metadata;
-pub(crate) use template::mask_expressions;
-pub(crate) use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
-pub(crate) use text::TextError;
-pub(crate) use text::detect_utf16;
-pub(crate) use to_json::{JsonSizes, merge_json};
-pub use tree::NodeId;
-pub use tree::NodeKind;
-pub use tree::NodeValue;
-pub use tree::Tree;
-pub(crate) use tree::{MappingEntry, Style};
-pub use write::write;
-pub(crate) use write::{AnnotationStep, annotate};
+pub use problem::{ProblemKind, SyntaxProblem};
+pub use resolve::base64;
+pub use sops::has_sops_metadata;
+pub use template::{
+    TemplateEngine, TemplateMarker, mask_expressions, may_be_template, template, templates,
+};
+pub use text::{TextError, detect_utf16};
+pub use to_json::{JsonSizes, merge_json};
+pub use tree::{MappingEntry, NodeId, NodeKind, NodeValue, Style, Tree};
+pub use write::{AnnotationStep, annotate, write};
 
-use crate::base::sort::StableSort as _;
-use crate::base::text::Span;
+use crate::sort::StableSort as _;
+use crate::text::Span;
 
 /// One YAML or JSON document.
 #[derive(Debug, PartialEq)]
@@ -83,7 +78,7 @@ pub struct YamlDocument<'s> {
 impl<'s> YamlDocument<'s> {
     /// An empty document that represents a file with an encoding error.
     #[must_use]
-    pub(crate) fn undecodable(text: &'s str, problem: TextError) -> Self {
+    pub fn undecodable(text: &'s str, problem: TextError) -> Self {
         let span = match problem {
             // Lossy decoding preserves offsets up to the first invalid byte.
             TextError::Utf8 { offset } => Span::at(offset),
@@ -124,7 +119,7 @@ impl<'s> YamlDocument<'s> {
     }
 
     /// The JSON that kubectl would send, or `None` if the document is empty.
-    pub(crate) fn to_json(&self) -> Option<serde_json::Value> {
+    pub fn to_json(&self) -> Option<serde_json::Value> {
         Some(self.tree.to_json(self.tree.root()?))
     }
 
@@ -146,7 +141,7 @@ pub fn read(text: &str) -> Vec<YamlDocument<'_>> {
 }
 
 /// Whether `text`, written without quotes, is read as the same string.
-pub(crate) fn reads_as_string(text: &str) -> bool {
+pub fn reads_as_string(text: &str) -> bool {
     read(text).first().is_some_and(|document| {
         let tree = &document.tree;
         tree.root().is_some_and(|root| tree.value(root) == NodeValue::String(text))

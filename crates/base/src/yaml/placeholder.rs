@@ -6,7 +6,7 @@ use memchr::memmem;
 
 use super::template::{self, TemplateEngine};
 use super::tree::{NodeId, NodeKind, Tree};
-use crate::base::text::{Span, Substitution};
+use crate::text::{Span, Substitution};
 
 /// The maximum length of the name in a marker.
 const LONGEST_NAME: usize = 64;
@@ -27,7 +27,7 @@ const NAME_ENDINGS: [&str; 12] = [
 ];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Placeholder {
+pub struct Placeholder {
     /// Includes the delimiters.
     pub range: Range<usize>,
     /// The first level that replaces it.
@@ -36,7 +36,7 @@ pub(crate) struct Placeholder {
 
 impl Placeholder {
     /// The name under which the `variables` setting defines it.
-    pub(crate) fn name<'t>(&self, text: &'t str) -> &'t str {
+    pub fn name<'t>(&self, text: &'t str) -> &'t str {
         let text = &text[self.range.clone()];
         let inner = text.strip_circumfix("__", "__");
         let is_delimiter = |character: char| !character.is_alphanumeric() && character != '_';
@@ -45,7 +45,7 @@ impl Placeholder {
 }
 
 /// Lists everything that has the syntax of a placeholder.
-pub(crate) fn scan_placeholders(text: &str) -> impl Iterator<Item = Placeholder> {
+pub fn scan_placeholders(text: &str) -> impl Iterator<Item = Placeholder> {
     let mut offset = 0;
     let mut line_end = 0;
     std::iter::from_fn(move || {
@@ -184,7 +184,7 @@ fn match_word(rest: &str) -> Option<(usize, Substitution)> {
 }
 
 /// Whether a text has the syntax of a marker, or of a variable without braces.
-pub(crate) fn may_have_markers(text: &str) -> bool {
+pub fn may_have_markers(text: &str) -> bool {
     let bytes = text.as_bytes();
     let is_opening = |offset: usize| {
         matches!(
@@ -206,7 +206,7 @@ pub(crate) fn may_have_markers(text: &str) -> bool {
 
 /// Lists the placeholders in a value that `level` replaces. In a sentence or a script, only the
 /// syntax with braces counts.
-pub(crate) fn find_placeholders(value: &str, level: Substitution) -> Vec<Placeholder> {
+pub fn find_placeholders(value: &str, level: Substitution) -> Vec<Placeholder> {
     let mut found: Vec<Placeholder> = scan_placeholders(value).collect();
     if !found.is_empty() && is_prose(&replace_placeholders(value, &found, "")) {
         found.retain(|placeholder| {
@@ -225,7 +225,7 @@ fn is_prose(text: &str) -> bool {
 }
 
 /// Returns `value` with `replacement` in place of each of its `placeholders`.
-pub(crate) fn replace_placeholders(
+pub fn replace_placeholders(
     value: &str,
     placeholders: &[Placeholder],
     replacement: &str,
@@ -241,12 +241,12 @@ pub(crate) fn replace_placeholders(
 
 impl Tree<'_> {
     /// Whether a string in this tree stands for a value that is not known yet.
-    pub(crate) fn is_unknown_text(&self, value: &str) -> bool {
+    pub fn is_unknown_text(&self, value: &str) -> bool {
         !find_placeholders(value, self.substitution).is_empty()
     }
 
     /// Lists the placeholders in a scalar that `level` replaces, with their ranges in the file.
-    pub(crate) fn locate_placeholders(
+    pub fn locate_placeholders(
         &self,
         id: NodeId,
         text: &str,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::tree::{NodeId, NodeKind, Style, Tree};
 use super::{ProblemKind, SyntaxProblem, tokens};
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// The maximum number of these problems per document. One is enough for kubectl to reject it.
 const MAX_PROBLEMS: usize = 100;

@@ -1,7 +1,7 @@
 //! Syntax problems and their locations.
 
 use super::TextError;
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// A problem found while parsing.
 #[derive(Clone, Debug, PartialEq)]

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use granit_parser::ErrorKind;
 
 use super::tokens;
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// Maximum number of bytes parsed again for repairs; after them the text stays as it is.
 const BUDGET: usize = 32 << 20;

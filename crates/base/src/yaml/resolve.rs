@@ -4,7 +4,7 @@ use base64::alphabet;
 use base64::engine::{Engine, GeneralPurpose, GeneralPurposeConfig};
 
 use super::number;
-use crate::base::calendar::days_in_month;
+use crate::calendar::days_in_month;
 
 /// The resolved type of a scalar.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -168,7 +168,7 @@ pub(super) fn decode_binary(text: &str) -> Option<String> {
 /// Padded base64 as Go's standard encoding reads it: surplus bits of the last character are
 /// ignored.
 #[must_use]
-pub(crate) fn base64(text: impl Iterator<Item = u8>) -> Option<Vec<u8>> {
+pub fn base64(text: impl Iterator<Item = u8>) -> Option<Vec<u8>> {
     const CONFIG: GeneralPurposeConfig =
         GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true);
     const GO: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, CONFIG);

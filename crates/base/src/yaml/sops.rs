@@ -3,7 +3,7 @@
 use super::YamlDocument;
 
 /// Whether a text has the block that SOPS adds to each document that it encrypts.
-pub(crate) fn has_sops_metadata(text: &str) -> bool {
+pub fn has_sops_metadata(text: &str) -> bool {
     memchr::memmem::find(text.as_bytes(), b"sops").is_some()
         && super::read(text).iter().any(has_metadata)
 }

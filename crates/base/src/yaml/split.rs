@@ -2,7 +2,7 @@
 //! (`docs/gardener/reading.md#documents`).
 
 use super::{ProblemKind, SyntaxProblem};
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// The input for one document.
 #[derive(Debug, PartialEq)]

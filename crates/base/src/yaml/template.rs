@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// The kind of template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub struct TemplateMarker {
 
 /// A quick test for template markers. Includes comments, because Helm evaluates markers there.
 #[must_use]
-pub(crate) fn may_be_template(text: &str) -> bool {
+pub fn may_be_template(text: &str) -> bool {
     let bytes = text.as_bytes();
     let is_opening = |offset: usize| {
         matches!(bytes.get(offset..offset + 2), Some(b"{{" | b"{%" | b"${" | b"<%"))
@@ -89,12 +89,12 @@ fn bare_variable(text: &str) -> Option<(TemplateEngine, usize, usize)> {
 /// The first unrendered template marker outside of comments. `{{a: b}: c}` is a flow map in a map,
 /// not a marker.
 #[must_use]
-pub(crate) fn template(text: &str) -> Option<TemplateMarker> {
+pub fn template(text: &str) -> Option<TemplateMarker> {
     templates(text).next()
 }
 
 /// The first marker of each line that has one, in order.
-pub(crate) fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
+pub fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
     // Most files need no line-by-line search.
     let lines = may_be_template(text).then(|| text.split_inclusive('\n'));
     let mut start = 0;
@@ -221,7 +221,7 @@ fn outside_quotes(text: &str) -> impl Iterator<Item = char> + '_ {
 }
 
 /// Blanks out template expressions, so that the lists between them parse at the same offsets.
-pub(crate) fn mask_expressions(text: &str) -> String {
+pub fn mask_expressions(text: &str) -> String {
     let mut masked = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(start) = rest.find("{{")

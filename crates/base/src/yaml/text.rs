@@ -35,7 +35,7 @@ impl fmt::Display for TextError {
 impl std::error::Error for TextError {}
 
 /// If the bytes look like UTF-16, returns whether they are big-endian.
-pub(crate) fn detect_utf16(bytes: &[u8]) -> Option<bool> {
+pub fn detect_utf16(bytes: &[u8]) -> Option<bool> {
     match bytes {
         [0xFF, 0xFE, ..] => return Some(false),
         [0xFE, 0xFF, ..] => return Some(true),

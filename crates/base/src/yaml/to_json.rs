@@ -34,7 +34,7 @@ impl Tree<'_> {
     }
 
     /// Whether two nodes have the same JSON value. Only scalars and reordered mappings are converted.
-    pub(crate) fn has_same_json(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
+    pub fn has_same_json(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
         let is_same = |left: NodeId, right: NodeId| self.has_same_json(left, other, right);
         match (self.value(id), other.value(other_id)) {
             (NodeValue::String(left), NodeValue::String(right)) => left == right,
@@ -59,7 +59,7 @@ impl Tree<'_> {
 
     /// Whether two collections are written in the same way, and so are equal. Most of a large
     /// manifest is, in two revisions.
-    pub(crate) fn has_same_text(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
+    pub fn has_same_text(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
         let text = self.raw(id, self.text());
         let is_same = self.is_verbatim()
             && other.is_verbatim()
@@ -86,7 +86,7 @@ impl Tree<'_> {
     /// A cheap test that the compact JSON is at most `bytes` long. Without aliases, one source byte
     /// expands to at most eight.
     #[must_use]
-    pub(crate) fn is_surely_within(&self, id: NodeId, bytes: u64) -> bool {
+    pub fn is_surely_within(&self, id: NodeId, bytes: u64) -> bool {
         self.side_tables().anchors.is_empty() && self.span(id).len() as u64 * 8 + 8 <= bytes
     }
 
@@ -99,7 +99,7 @@ impl Tree<'_> {
 
     /// The JSON sizes of this node and its large descendants.
     #[must_use]
-    pub(crate) fn json_sizes(&self, id: NodeId) -> JsonSizes {
+    pub fn json_sizes(&self, id: NodeId) -> JsonSizes {
         let mut large = Vec::new();
         let whole = self.size(id, &mut BTreeMap::new(), &mut |id, size| {
             if size >= LARGE {
@@ -172,7 +172,6 @@ impl Tree<'_> {
 
     /// The text of a number as kubectl would send it: `0x10` is `16`, `1_000` is `1000`. Empty for
     /// anything else.
-    #[must_use]
     pub(crate) fn number_text(&self, id: NodeId) -> String {
         let id = self.target(id);
         if self.json
@@ -193,7 +192,7 @@ const LARGE: u64 = 128;
 
 /// The compact JSON size of a value and its large descendants.
 #[derive(Clone, Debug)]
-pub(crate) struct JsonSizes {
+pub struct JsonSizes {
     whole: u64,
     /// In the order of the nodes.
     large: Vec<(NodeId, u64)>,
@@ -202,13 +201,13 @@ pub(crate) struct JsonSizes {
 impl JsonSizes {
     /// The total size.
     #[must_use]
-    pub(crate) fn whole(&self) -> u64 {
+    pub fn whole(&self) -> u64 {
         self.whole
     }
 
     /// The size of a descendant.
     #[must_use]
-    pub(crate) fn of(&self, tree: &Tree<'_>, id: NodeId) -> u64 {
+    pub fn of(&self, tree: &Tree<'_>, id: NodeId) -> u64 {
         let target = tree.target(id);
         let position = self.large.binary_search_by_key(&target, |(id, _)| *id);
         match position.ok().and_then(|position| self.large.get(position)) {
@@ -255,7 +254,7 @@ fn string_size(text: &str) -> u64 {
 }
 
 /// Merges maps recursively. Anything else in `other` replaces what `values` has.
-pub(crate) fn merge_json(values: &mut Json, other: &Json) {
+pub fn merge_json(values: &mut Json, other: &Json) {
     match (values, other) {
         (Json::Object(entries), Json::Object(others)) => {
             for (key, other) in others {

@@ -1,6 +1,6 @@
 //! Locates dashes, colons and block scalar headers, for which the parser reports no position.
 
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// The first byte at or after `from` that is neither blank, line end nor inside a comment.
 pub(super) fn next_token(bytes: &[u8], from: usize, end: usize) -> usize {

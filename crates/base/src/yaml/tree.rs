@@ -6,12 +6,12 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use super::resolve::may_be_typed;
-use crate::base::short_strings::bytes_equal;
-use crate::base::text::{KnownSecrets, Span, Substitution};
+use crate::short_strings::bytes_equal;
+use crate::text::{KnownSecrets, Span, Substitution};
 
 /// A node of one [`Tree`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct NodeId(pub(crate) u32);
+pub struct NodeId(pub u32);
 
 /// How a scalar is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub enum Style {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Tag {
+pub struct Tag {
     /// The tag with its handle resolved: `tag:yaml.org,2002:int` for `!!int`, `!local` for
     /// `!local`.
     pub name: String,
@@ -37,7 +37,7 @@ pub(crate) struct Tag {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Anchor {
+pub struct Anchor {
     /// Its name, without `&`.
     pub name: String,
     pub span: Span,
@@ -290,8 +290,8 @@ pub struct Tree<'s> {
     /// Whether it was built from another tree, so that its nodes can differ from its text.
     pub(super) is_copy: bool,
     /// Which placeholders stand for unknown values.
-    pub(crate) substitution: Substitution,
-    pub(crate) known_secrets: KnownSecrets,
+    pub substitution: Substitution,
+    pub known_secrets: KnownSecrets,
     side_tables: Option<Arc<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
@@ -659,7 +659,7 @@ impl<'s> Tree<'s> {
 
     /// The entries of a map as written. Empty for any other node, including an alias.
     #[inline]
-    pub(crate) fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
+    pub fn written_pairs(&self, id: NodeId) -> &[(NodeId, NodeId)] {
         let content = self.nodes[id.0 as usize].content;
         if content.kind_code() != PackedContent::PAIRS {
             return &[];
@@ -683,13 +683,11 @@ impl<'s> Tree<'s> {
     }
 
     /// How many nodes there are.
-    #[must_use]
     pub(crate) fn len(&self) -> usize {
         self.nodes.len()
     }
 
     /// Whether there is no node.
-    #[must_use]
     pub(crate) fn is_empty(&self) -> bool {
         self.nodes.is_empty()
     }

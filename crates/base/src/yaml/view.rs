@@ -4,7 +4,7 @@ use std::slice;
 
 use super::resolve::{self, ResolvedScalar};
 use super::tree::{Anchor, MappingEntry, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
-use crate::base::short_strings::strings_equal;
+use crate::short_strings::strings_equal;
 
 /// The effective entries of a mapping. See [`Tree::entries`].
 #[derive(Clone, Debug)]
@@ -51,19 +51,19 @@ impl Tree<'_> {
 
     /// The explicit tag of the node as written.
     #[must_use]
-    pub(crate) fn tag(&self, id: NodeId) -> Option<&Tag> {
+    pub fn tag(&self, id: NodeId) -> Option<&Tag> {
         self.side_tables().tags.get(&id)
     }
 
     /// The anchor of the node as written.
     #[must_use]
-    pub(crate) fn anchor(&self, id: NodeId) -> Option<&Anchor> {
+    pub fn anchor(&self, id: NodeId) -> Option<&Anchor> {
         self.side_tables().anchors.get(&id)
     }
 
     /// Whether the input is truncated inside this value.
     #[must_use]
-    pub(crate) fn is_open(&self, id: NodeId) -> bool {
+    pub fn is_open(&self, id: NodeId) -> bool {
         self.side_tables().open.contains(&id)
     }
 
@@ -166,7 +166,7 @@ impl Tree<'_> {
 
     /// Whether a list of the document has an element that is null.
     #[must_use]
-    pub(crate) fn has_null_items(&self) -> bool {
+    pub fn has_null_items(&self) -> bool {
         // Cached, because it is needed for every object of a potentially large List.
         *self.null_items.get_or_init(|| {
             self.all_items().iter().any(|item| self.value(*item) == NodeValue::Null)
@@ -188,12 +188,12 @@ impl Tree<'_> {
     }
 
     /// The [entries](Self::entries) of a map, each with the text of its key.
-    pub(crate) fn named_entries(&self, id: NodeId) -> Vec<(&str, MappingEntry)> {
+    pub fn named_entries(&self, id: NodeId) -> Vec<(&str, MappingEntry)> {
         self.entries(id).map(|entry| (self.key(entry.key), entry)).collect()
     }
 
     /// Returns `None` for a value of any other type.
-    pub(crate) fn string(&self, id: NodeId) -> Option<&str> {
+    pub fn string(&self, id: NodeId) -> Option<&str> {
         match self.value(id) {
             NodeValue::String(text) => Some(text),
             _ => None,
@@ -201,12 +201,12 @@ impl Tree<'_> {
     }
 
     /// Whether a node is a map, a list, or an alias of one.
-    pub(crate) fn is_collection(&self, id: NodeId) -> bool {
+    pub fn is_collection(&self, id: NodeId) -> bool {
         matches!(self.value(id), NodeValue::Mapping | NodeValue::Sequence)
     }
 
     /// The entries that are overridden by a duplicate key.
-    pub(crate) fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
+    pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
         let effective =
             self.side_tables().effective.get(&self.target(id)).map_or(&[][..], Vec::as_slice);
         let pairs = match effective {
@@ -223,7 +223,7 @@ impl Tree<'_> {
 
     /// The effective entry of a map under a key, as the server sees keys.
     #[must_use]
-    pub(crate) fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
+    pub fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
         if !self.is_plain() {
             return self.find_entry(mapping, key);
         }

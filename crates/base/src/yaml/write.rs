@@ -4,8 +4,8 @@ use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value as Json;
 
 use super::{NodeId, Tree, YamlDocument, read};
-use crate::base::sort::StableSort as _;
-use crate::base::text::is_invisible_or_control;
+use crate::sort::StableSort as _;
+use crate::text::is_invisible_or_control;
 
 /// A step from a collection to one of its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,7 +88,7 @@ fn mark_invisible_characters(value: &Json) -> Json {
 /// Appends each comment to the line of its key or dash. Returns the text unchanged if the comments
 /// would alter its meaning.
 #[must_use]
-pub(crate) fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
+pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
     let value = parse_values(&text);
     let mut insertions: Vec<(usize, &str)> = Vec::new();
     if let Some(document) = read(&text).first()

@@ -4,23 +4,23 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::analysis::forecast::{PoolSetup, build_pool_setup};
-use crate::analysis::messages::artifacts::format_fields;
-use crate::base::revisions::Revisions;
-use crate::base::source::{Place, Span};
-use crate::compare::impact::causes::{ProfileComparison, selection_causes};
-use crate::compare::impact::compatibility::MachineTypeGroup;
-use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
-use crate::compare::impact::inherited_results::{ChildPairs, InheritedResults};
-use crate::compare::impact::revision::{select_flavor, version_key};
-use crate::compare::impact::{
-    ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
-};
-use crate::gardener::flavor_map::MapCell;
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::node_setup::NodeField;
-use crate::gardener::provider::lookup::{Artifact, MissingArtifact, NoArtifact};
+use cpcap_analysis::forecast::list_setup_fields;
+use cpcap_analysis::forecast::{PoolSetup, build_pool_setup};
+use cpcap_analysis::messages::artifacts::format_fields;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{Place, Span};
+use cpcap_gardener::flavor_map::MapCell;
+use cpcap_gardener::matching::IndexedMachineType;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::node_setup::NodeField;
+use cpcap_gardener::provider::lookup::{Artifact, MissingArtifact, NoArtifact};
+
+use crate::impact::causes::{ProfileComparison, selection_causes};
+use crate::impact::compatibility::MachineTypeGroup;
+use crate::impact::flavor_effect::{FlavorEffect, FlavorMove};
+use crate::impact::inherited_results::{ChildPairs, InheritedResults};
+use crate::impact::revision::{select_flavor, version_key};
+use crate::impact::{ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision};
 
 /// The fields and location of a provider image, or the reason why there is none.
 type RegionalLookup<'a> = Result<(PoolSetup<'a>, Span), NoArtifact>;
@@ -275,7 +275,7 @@ fn group_regional_changes<'a>(
 
 fn format_lookup(lookup: &RegionalLookup<'_>) -> Option<String> {
     let (setup, _) = lookup.as_ref().ok()?;
-    Some(format_fields(&setup.list_fields()))
+    Some(format_fields(&list_setup_fields(&setup)))
 }
 
 fn locate_lookup(revision: &ProfileRevision<'_>, lookup: &RegionalLookup<'_>) -> Option<Place> {

@@ -1,22 +1,23 @@
 //! Finds the released versions on which nodes cannot start, for the Shoots that are not in the input.
 
+use cpcap_analysis::forecast::{Forecaster, ImageArchitecture, find_other_architecture};
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_analysis::messages::artifacts::format_fields;
+use cpcap_analysis::messages::losses::describe_loss;
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::losses::LossKind;
+use cpcap_gardener::maintenance::MaintainedPool;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::compatibility::MachineTypeGroup;
 use super::machine_releases::is_released;
 use super::profile_entries::{find_version, version_entry};
 use super::unknown_users::build_typical_pool;
 use super::{ProfileLoss, ProfileRevision, ShootRisk, UnseenHarm};
-use crate::analysis::forecast::{Forecaster, ImageArchitecture, find_other_architecture};
-use crate::analysis::messages::answers::describe_conflict;
-use crate::analysis::messages::artifacts::format_fields;
-use crate::analysis::messages::losses::describe_loss;
-use crate::analysis::messages::rejections::format_version;
-use crate::base::config::risk::RiskKind;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::losses::LossKind;
-use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::shoot::ImageVersion;
 
 pub(super) fn find_broken_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,

@@ -2,15 +2,16 @@
 
 use std::fmt;
 
+use cpcap_base::revisions::Revisions;
+
 use super::{ChangeValue, Impact};
-use crate::base::revisions::Revisions;
 
 /// The name and values of a capability.
 type Definition = (String, Vec<String>);
 
 /// One edit to `machineCapabilities`. Displays as a clause.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum CapabilityEdit {
+pub enum CapabilityEdit {
     Renamed(Revisions<String>),
     Added(String, Vec<String>),
     Removed(String),
@@ -23,7 +24,7 @@ pub(crate) enum CapabilityEdit {
 }
 
 /// Returns the edits that a change of `machineCapabilities` stands for.
-pub(crate) fn list_capability_edits(impact: &Impact<'_>) -> Vec<CapabilityEdit> {
+pub fn list_capability_edits(impact: &Impact<'_>) -> Vec<CapabilityEdit> {
     let (Some(ChangeValue::Capabilities(old)), Some(ChangeValue::Capabilities(new))) =
         (&impact.before, &impact.after)
     else {
@@ -104,7 +105,7 @@ fn subtract(values: &[String], others: &[String]) -> Vec<String> {
 }
 
 impl CapabilityEdit {
-    pub(crate) fn is_reordering(&self) -> bool {
+    pub fn is_reordering(&self) -> bool {
         matches!(self, Self::ReorderedValues(..) | Self::Reordered(_))
     }
 }

@@ -1,17 +1,16 @@
 //! Explains why a different version is selected. The versions involved are examined first, and the
 //! other candidates only if those are unchanged.
 
-use crate::analysis::forecast::ProfileEdits;
-use crate::base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::maps::ComparedMaps;
-use crate::compare::impact::revision::{
-    attribute_listing, list_architectures, machine_key, version_key,
-};
-use crate::compare::impact::{ImpactCause, ProfileRevision};
-use crate::gardener::maintenance::Strategy;
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::Strategy;
+
+use crate::impact::maps::ComparedMaps;
+use crate::impact::revision::{attribute_listing, list_architectures, machine_key, version_key};
+use crate::impact::{ImpactCause, ProfileRevision};
 
 /// The two revisions of a profile, and the reference time.
 #[derive(Clone, Copy)]

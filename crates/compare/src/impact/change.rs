@@ -2,17 +2,18 @@
 
 use std::fmt;
 
+use cpcap_analysis::forecast::FlavorValues;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::impl_detach;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Place;
+use cpcap_gardener::provider::lookup::MissingArtifact;
+
 use super::{
     AffectedPool, ArtifactReplacement, FlavorEffect, ImpactCause, ImpactDetail, ImpactEntry,
     ImpactEntryKind, ImpactKind, MissingUpgradePath, RejectionScope,
 };
-use crate::analysis::forecast::FlavorValues;
-use crate::base::config::risk::RiskKind;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::base::source::Place;
-use crate::gardener::provider::lookup::MissingArtifact;
 
 /// An edit, or a consequence of one. Whether it harms a Shoot is for the forecasts to decide.
 #[derive(Clone, Debug)]
@@ -30,7 +31,8 @@ pub struct Impact<'a> {
     /// Empty means all.
     pub regions: Vec<&'a str>,
     /// The property of the entry that `before` and `after` are the values of.
-    pub(crate) property: Option<&'static str>,
+    #[doc(hidden)]
+    pub property: Option<&'static str>,
     pub before: Option<ChangeValue>,
     pub after: Option<ChangeValue>,
     /// The location in the old revision.
@@ -38,21 +40,29 @@ pub struct Impact<'a> {
     /// The location in the new revision.
     pub new: Option<Place>,
     /// Whether `new` is only the place from which the entry was removed.
-    pub(crate) marks_removal: bool,
+    #[doc(hidden)]
+    pub marks_removal: bool,
     /// The affected worker pools of the Shoots in the input.
     pub pools: Vec<AffectedPool<'a>>,
     /// The versions that an earlier expiration forces Shoots to, if none is in the input.
-    pub(crate) forced_targets: Vec<&'a str>,
+    #[doc(hidden)]
+    pub forced_targets: Vec<&'a str>,
     /// The date by which a version is expired, if that has passed.
-    pub(crate) past_expiration: Option<Time>,
-    pub(crate) version_step: VersionStep,
-    pub(crate) flavor: Option<FlavorEffect>,
+    #[doc(hidden)]
+    pub past_expiration: Option<Time>,
+    #[doc(hidden)]
+    pub version_step: VersionStep,
+    #[doc(hidden)]
+    pub flavor: Option<FlavorEffect>,
     /// Whether the flavor effect concerns only expired versions or unusable machine types.
-    pub(crate) is_out_of_service: bool,
+    #[doc(hidden)]
+    pub is_out_of_service: bool,
     /// Whether the machine types could not boot what they had, and now get an image that runs, or none.
-    pub(crate) is_repair: bool,
+    #[doc(hidden)]
+    pub is_repair: bool,
     /// Whether the entry had expired or was unusable, or is a new one that leaves no Shoot worse off.
-    pub(crate) spares_shoots: bool,
+    #[doc(hidden)]
+    pub spares_shoots: bool,
 }
 
 impl_detach!(Impact {
@@ -63,7 +73,7 @@ impl_detach!(Impact {
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct VersionStep {
+pub struct VersionStep {
     pub is_downgrade: bool,
     /// The classification in the profile, unless that is `supported` or not known.
     pub classification: Option<Classification>,
@@ -71,7 +81,6 @@ pub(crate) struct VersionStep {
 
 /// The harm that an impact does to the Shoots in [`Impact::pools`](super::Impact::pools).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub(crate) struct Risk {
     /// The kind of harm.
     pub kind: RiskKind,
@@ -164,7 +173,8 @@ impl<'a> Impact<'a> {
     }
 
     /// Whether it only reorders capabilities or their values.
-    pub(crate) fn is_reordering(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_reordering(&self) -> bool {
         self.kind() == ImpactKind::Vocabulary && self.causes == [ImpactCause::ReorderedVocabulary]
     }
 
@@ -173,7 +183,8 @@ impl<'a> Impact<'a> {
         self.entry.as_ref().map(|entry| entry.list)
     }
 
-    pub(crate) fn missing(&self) -> Option<&MissingArtifact> {
+    #[doc(hidden)]
+    pub fn missing(&self) -> Option<&MissingArtifact> {
         self.what.missing()
     }
 
@@ -181,7 +192,8 @@ impl<'a> Impact<'a> {
         self.what.rejection_scope()
     }
 
-    pub(crate) fn moves(&self) -> &[ArtifactReplacement<'a>] {
+    #[doc(hidden)]
+    pub fn moves(&self) -> &[ArtifactReplacement<'a>] {
         self.what.moves()
     }
 
@@ -194,7 +206,8 @@ impl<'a> Impact<'a> {
         }
     }
 
-    pub(crate) fn missing_upgrade_path(&self) -> Option<&MissingUpgradePath<'a>> {
+    #[doc(hidden)]
+    pub fn missing_upgrade_path(&self) -> Option<&MissingUpgradePath<'a>> {
         self.what.missing_upgrade_path()
     }
 
@@ -202,12 +215,14 @@ impl<'a> Impact<'a> {
         self.what.is_removed()
     }
 
-    pub(crate) fn fails_updates(&self) -> bool {
+    #[doc(hidden)]
+    pub fn fails_updates(&self) -> bool {
         self.what.fails_updates(self.list())
     }
 
     /// Whether a machine type and an image version of `other` are both named by this change.
-    pub(crate) fn overlaps(&self, other: &Self) -> bool {
+    #[doc(hidden)]
+    pub fn overlaps(&self, other: &Self) -> bool {
         self.images.iter().any(|image| other.images.contains(image))
             && self.machine_types.iter().any(|name| other.machine_types.contains(name))
     }
@@ -257,7 +272,8 @@ impl ChangeValue {
     }
 
     /// When the version expires. [`Time::MIN`] if it already has.
-    pub(crate) fn expiration(&self) -> Option<Time> {
+    #[doc(hidden)]
+    pub fn expiration(&self) -> Option<Time> {
         let expired = Classification::Expired.as_str();
         match self {
             Self::Expiration(date) => Some(*date),

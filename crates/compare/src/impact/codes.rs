@@ -1,7 +1,8 @@
 //! The stable identifiers of impacts in JSON.
 
+use cpcap_base::codes;
+
 use super::{ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
-use crate::analysis::messages::codes::codes;
 
 codes!(ImpactKind {
     Self::Impossible => "impossible",

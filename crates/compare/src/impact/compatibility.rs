@@ -3,18 +3,19 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::messages::group_by_key;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::cursor::Spanned;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::causes::{ProfileComparison, selection_causes};
-use crate::compare::impact::revision::{machine_key, select_flavor, version_key};
-use crate::compare::impact::{
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::revisions::Revisions;
+
+use crate::impact::causes::{ProfileComparison, selection_causes};
+use crate::impact::revision::{machine_key, select_flavor, version_key};
+use crate::impact::{
     ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
 
-use crate::gardener::matching::{self, ImageRequest, default_image};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::matching::{self, ImageRequest, default_image};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// Machine types that are equivalent to each other in both revisions.
 pub(super) struct MachineTypeGroup<'a> {

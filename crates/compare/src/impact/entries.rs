@@ -3,19 +3,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::forecast::ProfileEdits;
-use crate::base::model::cloudprofile::{
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_base::model::cloudprofile::{
     Capability, CapabilityDefinition, CloudProfile, ExpirableVersion,
 };
-use crate::base::model::cursor::{Spanned, TimestampField};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::compare::impact::{
+use cpcap_base::model::cursor::{Spanned, TimestampField};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+use cpcap_gardener::maintenance::just_after;
+
+use crate::impact::{
     ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, Lifecycle,
     ProfileRevision,
 };
-use crate::gardener::maintenance::just_after;
 
 /// The location of a list entry, and its lifecycle if it is a version.
 type ListedEntry<'p, 'a> = (Span, Option<&'p ExpirableVersion<'a>>);
@@ -166,7 +167,7 @@ fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> ChangeValue 
 }
 
 /// Formats a lifecycle, for example `supported; expired after 2030-01-01T00:00:00Z`.
-pub(crate) fn format_lifecycle<'t>(
+pub fn format_lifecycle<'t>(
     first: CurrentClassification<'t>,
     changes: impl IntoIterator<Item = (Time, CurrentClassification<'t>)>,
 ) -> String {

@@ -1,12 +1,13 @@
 //! Names the flavors that an edit adds to an existing image version, or removes from it.
 
+use cpcap_base::impl_detach;
+use cpcap_gardener::flavor_map::succession::FlavorPairing;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
-use crate::base::pool::impl_detach;
-use crate::gardener::flavor_map::succession::FlavorPairing;
-use crate::gardener::shoot::ImageVersion;
 
 #[derive(Clone, Debug)]
-pub(crate) struct FlavorEdit<'a> {
+pub struct FlavorEdit<'a> {
     pub version: ImageVersion<'a>,
     pub added: Vec<String>,
     pub removed: Vec<String>,

@@ -1,11 +1,11 @@
 //! What a change to a profile means in terms of flavors.
 
-use crate::analysis::messages::losses::describe_regions;
-use crate::base::revisions::Revisions;
-use crate::gardener::node_setup::describe_networking_change;
+use cpcap_analysis::messages::losses::describe_regions;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::node_setup::describe_networking_change;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum FlavorEffect {
+pub enum FlavorEffect {
     /// Machine types get a flavor that is written differently, but is the same build.
     Relabeled(Revisions<String>),
     /// Machine types get another build of an existing version.
@@ -23,7 +23,7 @@ pub(crate) enum FlavorEffect {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum FlavorMove {
+pub enum FlavorMove {
     /// The machine types lose the version in these regions, or else everywhere. A loss sorts first.
     Lost(Vec<String>),
     /// The names of both flavors. In the legacy format, they are architectures.
@@ -37,14 +37,14 @@ pub(crate) enum FlavorMove {
 }
 
 impl FlavorEffect {
-    pub(crate) fn networking(&self) -> Option<bool> {
+    pub fn networking(&self) -> Option<bool> {
         match self {
             Self::Moved(FlavorMove::Networking(is_enabled)) => Some(*is_enabled),
             _ => None,
         }
     }
 
-    pub(crate) fn flavor_names(&self) -> Option<&Revisions<String>> {
+    pub fn flavor_names(&self) -> Option<&Revisions<String>> {
         match self {
             Self::Relabeled(names) | Self::Moved(FlavorMove::Flavor(names)) => Some(names),
             _ => None,
@@ -54,7 +54,7 @@ impl FlavorEffect {
 
 impl FlavorMove {
     /// Continues a subject that names machine types. `suffix` conjugates the verb.
-    pub(crate) fn describe(&self, suffix: &str, versions: &str) -> String {
+    pub fn describe(&self, suffix: &str, versions: &str) -> String {
         match self {
             Self::Flavor(Revisions { old, new }) => {
                 format!("get{suffix} the flavor {new} instead of {old} in {versions}")

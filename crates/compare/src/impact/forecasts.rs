@@ -4,27 +4,28 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_analysis::forecast::{
+    ForecastDifference, ForecastSubject, Forecaster, Harm, ImageArchitecture, Regression,
+    UpdateChange, compare_forecasts, equivalence_key, find_update_changes, is_unaffected,
+};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
+use cpcap_base::config::Gates;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::shoot::{
+    ImageVersion, ProfileAvailability, ShootRequest, admit_shoot, default_shoot,
+};
+
 use super::causes::ProfileComparison;
 use super::risk::{PoolRegression, merge_risks};
 use super::risk_messages::describe_regression;
 use super::schedule::locate_updates;
 use super::{AffectedPool, ProfileRevision, ReferencingShoot, ShootRisk, ShootUpdate};
-use crate::analysis::forecast::{
-    ForecastDifference, ForecastSubject, Forecaster, Harm, ImageArchitecture, Regression,
-    UpdateChange, compare_forecasts, equivalence_key, find_update_changes, is_unaffected,
-};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::first_unreadable_field;
-use crate::base::config::Gates;
-use crate::base::memo::Memo;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::Cluster;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::shoot::{
-    ImageVersion, ProfileAvailability, ShootRequest, admit_shoot, default_shoot,
-};
 
 /// With fewer Shoots, planning each pool on its own costs more than it saves.
 const MIN_SHOOTS_TO_SHARE_POOLS: usize = 16;

@@ -4,15 +4,16 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use crate::analysis::messages::image_version;
-use crate::base::memo::Memo;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileId, Span};
-use crate::compare::impact::ProfileRevision;
-use crate::compare::impact::compatibility::MachineTypeGroup;
-use crate::gardener::flavor_map::comparison::MappedPair;
-use crate::gardener::shoot::ImageVersion;
+use cpcap_analysis::messages::image_version;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileId, Span};
+use cpcap_gardener::flavor_map::comparison::MappedPair;
+use cpcap_gardener::shoot::ImageVersion;
+
+use crate::impact::ProfileRevision;
+use crate::impact::compatibility::MachineTypeGroup;
 
 /// The file and the document of a parent.
 type ParentId = Revisions<(FileId, usize)>;

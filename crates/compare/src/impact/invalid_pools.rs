@@ -3,6 +3,13 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::forecast::Harm;
+use cpcap_analysis::messages::rejections::describe_rejection;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_gardener::shoot::{RejectionCause, TypeName};
+
 use super::causes::{ProfileComparison, selection_causes};
 use super::merging::ChangeMerger;
 use super::profile_entries::{find_rejected_entry, find_version};
@@ -12,12 +19,6 @@ use super::{
     ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision,
     RejectionScope,
 };
-use crate::analysis::forecast::Harm;
-use crate::analysis::messages::group_by_key;
-use crate::analysis::messages::rejections::describe_rejection;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::gardener::shoot::{RejectionCause, TypeName};
 
 /// Adds a change for each entry that makes pools invalid. `edits` supplies its values and locations.
 pub(super) fn add_invalid_pools<'a>(

@@ -2,20 +2,21 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::impl_detach;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::Place;
+use cpcap_gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
+use cpcap_gardener::flavor_map::losses::{Loss, LossKind, LossScope};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::inherited_results::{ChildPairs, InheritedResults};
 use super::profile_entries::{find_version, version_entry};
 use super::{ProfileOutline, ProfileRevision};
-use crate::base::pool::impl_detach;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::Place;
-use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
-use crate::gardener::flavor_map::losses::{Loss, LossKind, LossScope};
-use crate::gardener::shoot::ImageVersion;
 
 /// A loss with its machine types.
 #[derive(Clone, Debug)]
-pub(crate) struct ProfileLoss<'a> {
+pub struct ProfileLoss<'a> {
     pub loss: Loss,
     pub machine_types: Vec<&'a str>,
     /// The unchanged NamespacedCloudProfiles that have it, if their parent does not.

@@ -2,11 +2,11 @@
 
 use std::fmt;
 
-use crate::base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
 
 /// A property that decides which pools maintenance updates to a version.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum LostProperty {
+pub enum LostProperty {
     Cri(String),
     ContainerRuntime(String),
     InPlaceUpdates,
@@ -16,7 +16,7 @@ pub(crate) enum LostProperty {
 }
 
 impl LostProperty {
-    pub(crate) fn describe_consequence(&self) -> &'static str {
+    pub fn describe_consequence(&self) -> &'static str {
         match self {
             Self::Cri(_) | Self::ContainerRuntime(_) => {
                 "pools that use it stay on an older version"

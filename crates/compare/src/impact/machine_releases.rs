@@ -1,18 +1,19 @@
 //! Compares each released version with its predecessor by machine type. That answers for the Shoots
 //! that are not in the input.
 
+use cpcap_analysis::forecast::{Component, Forecaster};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::compatibility::MachineTypeGroup;
 use super::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
 use super::repairs::list_repaired;
 use super::unknown_users::build_typical_pool;
 use super::{Impact, ProfileRevision};
-use crate::analysis::forecast::{Component, Forecaster};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
-use crate::gardener::shoot::ImageVersion;
 
 pub(super) fn compare_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,

@@ -2,10 +2,11 @@
 
 use std::cell::OnceCell;
 
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
+use cpcap_gardener::provider::lookup::Catalog;
+
 use super::ProfileRevision;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
-use crate::gardener::provider::lookup::Catalog;
 
 #[derive(Default)]
 pub(super) struct ComparedMaps<'c, 'a> {

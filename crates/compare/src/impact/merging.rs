@@ -4,10 +4,11 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::natural::{compare_naturally, natural_all};
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::{
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::natural::{compare_naturally, natural_all};
+use cpcap_base::sort::StableSort as _;
+
+use crate::impact::{
     AffectedPool, ArtifactReplacement, ChangeValue, Impact, ImpactCause, ImpactEntry, ImpactKind,
     MissingUpgradePath, RejectionScope,
 };

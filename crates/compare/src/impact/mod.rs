@@ -42,29 +42,26 @@ mod users;
 use std::borrow::Cow;
 use std::fmt;
 
-use crate::analysis::forecast::ProfileEdits;
-use crate::base::pool::{Detach, TextPool, impl_detach};
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_base::impl_detach;
+use cpcap_base::pool::{Detach, TextPool};
 
-pub(crate) use capability_edits::{CapabilityEdit, list_capability_edits};
-pub use change::ChangeValue;
-pub use change::Impact;
-pub(crate) use change::Lifecycle;
+pub use capability_edits::{CapabilityEdit, list_capability_edits};
 pub(crate) use change::Risk;
-pub(crate) use change::VersionStep;
-pub(crate) use entries::format_lifecycle;
-pub(crate) use flavor_edits::FlavorEdit;
-pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
+pub use change::{ChangeValue, Impact, Lifecycle, VersionStep};
+pub use entries::format_lifecycle;
+pub use flavor_edits::FlavorEdit;
+pub use flavor_effect::{FlavorEffect, FlavorMove};
 pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use inherited_results::InheritedResults;
 pub(crate) use losses::ProfileLoss;
 pub(crate) use merging::ChangeMerger;
 pub(crate) use outline::ProfileOutline;
-pub(crate) use releases::{
-    DateOverride, ReleaseEffect, ReleaseEffectKind, ReleaseImpact, merge_release_impacts,
-    name_machine_types,
-};
+pub(crate) use releases::{DateOverride, merge_release_impacts};
+pub use releases::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
 pub(crate) use revision::ProfileRevision;
-pub(crate) use risk::{ShootRisk, UnseenHarm, merge_risks};
+pub use risk::ShootRisk;
+pub(crate) use risk::{UnseenHarm, merge_risks};
 pub(crate) use schedule::ShootUpdate;
 pub(crate) use selections::find_unchanged_selection;
 pub(crate) use shared::{ImageResults, SharedResults};
@@ -74,11 +71,11 @@ pub(crate) use unknown_users::{find_expiration_risk, list_potential_risks};
 pub use users::AffectedPool;
 pub(crate) use users::ReferencingShoot;
 
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::comparison::EditTrust;
-use crate::gardener::maintenance::UpdateFailure;
-use crate::gardener::provider::lookup::MissingArtifact;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+use cpcap_gardener::maintenance::UpdateFailure;
+use cpcap_gardener::provider::lookup::MissingArtifact;
 
 /// The kind of an impact with its specific details, ordered from most to least severe.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -317,7 +314,7 @@ impl ImpactKind {
 }
 
 impl ImpactEntryKind {
-    pub(crate) fn noun(self) -> &'static str {
+    pub fn noun(self) -> &'static str {
         match self {
             Self::KubernetesVersion => "Kubernetes version",
             Self::MachineImage => "machine image",

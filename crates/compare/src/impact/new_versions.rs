@@ -7,20 +7,21 @@
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::shared_images::{MappedVersion, find_newly_shared_images};
+use cpcap_gardener::flavor_map::succession::{
+    FlavorPairing, Succession, TransitionCause, compare_with_predecessor,
+};
+use cpcap_gardener::matching::IndexedImageVersion;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::losses::retain_losing_types;
 use super::lost_properties::list_lost_properties;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
 use super::reused_images::find_reused_image;
 use super::{FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
-use crate::base::model::lifecycle::Classification;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::shared_images::{MappedVersion, find_newly_shared_images};
-use crate::gardener::flavor_map::succession::{
-    FlavorPairing, Succession, TransitionCause, compare_with_predecessor,
-};
-use crate::gardener::matching::IndexedImageVersion;
-use crate::gardener::shoot::ImageVersion;
 
 /// A version, and the revision that it is taken from.
 #[derive(Clone, Copy)]

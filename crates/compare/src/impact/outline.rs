@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
 
 /// Describes an effective profile without keeping it in memory.
 #[derive(Clone, Debug)]
-pub(crate) struct ProfileOutline {
+pub struct ProfileOutline {
     /// The names that the projects of one parent share, and the others.
     machine_types: (Arc<[String]>, Arc<[String]>),
     /// Whether the provider is supported, and its `providerConfig` is readable.
@@ -29,7 +29,7 @@ impl ProfileOutline {
     }
 
     /// Abbreviates `names` with patterns that match no other machine type of the profile.
-    pub(crate) fn list_machine_types<'n>(
+    pub fn list_machine_types<'n>(
         &'n self,
         names: impl IntoIterator<Item = &'n str>,
     ) -> MachineTypeList {

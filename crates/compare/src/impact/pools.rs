@@ -3,30 +3,31 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::analysis::forecast::Harm;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
-use crate::analysis::uses::in_use::has_full_versions;
-use crate::base::model::shoot::Shoot;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::causes::ProfileComparison;
-use crate::compare::impact::forecasts::{ProfileForecasts, collect_risks};
-use crate::compare::impact::invalid_pools::add_invalid_pools;
-use crate::compare::impact::merging::ChangeMerger;
-use crate::compare::impact::profile_entries::version_entry;
-use crate::compare::impact::properties::ZONE_PINNING;
-use crate::compare::impact::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
-use crate::compare::impact::risk::PoolRegression;
-use crate::compare::impact::unknown_users::add_forced_targets;
-use crate::compare::impact::updates::{PoolUpdate, add_update_changes};
-use crate::compare::impact::users::{AffectedPool, ReferencingShoot};
-use crate::compare::impact::{
+use cpcap_analysis::forecast::Harm;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::in_use::has_full_versions;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::maintenance::{Cluster, MaintainedPool};
+use cpcap_gardener::shoot::{ProfileAvailability, default_shoot};
+
+use crate::impact::causes::ProfileComparison;
+use crate::impact::forecasts::{ProfileForecasts, collect_risks};
+use crate::impact::invalid_pools::add_invalid_pools;
+use crate::impact::merging::ChangeMerger;
+use crate::impact::profile_entries::version_entry;
+use crate::impact::properties::ZONE_PINNING;
+use crate::impact::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
+use crate::impact::risk::PoolRegression;
+use crate::impact::unknown_users::add_forced_targets;
+use crate::impact::updates::{PoolUpdate, add_update_changes};
+use crate::impact::users::{AffectedPool, ReferencingShoot};
+use crate::impact::{
     Impact, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision, ShootRisk,
     ShootUpdate,
 };
-use crate::gardener::maintenance::{Cluster, MaintainedPool};
-use crate::gardener::shoot::{ProfileAvailability, default_shoot};
 
 /// A worker pool with a given machine type and image version.
 struct RunningPool<'a> {

@@ -1,9 +1,10 @@
 //! Names and locates the profile entries that a forecast refers to.
 
+use cpcap_base::source::Place;
+use cpcap_gardener::shoot::{ImageVersion, RejectionCause, TypeName};
+
 use super::properties::{PROVIDER_TYPE, ZONE_PINNING};
 use super::{ImpactCause, ImpactEntry, ImpactEntryKind, ProfileRevision};
-use crate::base::source::Place;
-use crate::gardener::shoot::{ImageVersion, RejectionCause, TypeName};
 
 /// The image is empty for Kubernetes.
 pub(super) fn version_entry((image, version): ImageVersion<'_>) -> ImpactEntry<'_> {

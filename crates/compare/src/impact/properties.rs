@@ -4,15 +4,16 @@
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::{self, Display};
 
-use crate::analysis::forecast::ProfileEdits;
-use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::natural::compare_naturally;
-use crate::base::model::quantity::Quantity;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::compare::impact::{
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_base::model::cloudprofile::{MachineType, VolumeType, Zone};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+
+use crate::impact::{
     ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, InheritedResults,
     ProfileRevision,
 };

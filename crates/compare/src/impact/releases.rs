@@ -2,27 +2,29 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::forecast::{FlavorChange, ValueChange};
+use cpcap_analysis::messages::losses::{describe_loss, explain_loss};
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_analysis::messages::{format_date, join_with_and, pluralize};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::impl_detach;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_gardener::flavor_map::losses::Loss;
+use cpcap_gardener::maintenance::MaintainedPool;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::lost_properties::LostProperty;
 use super::profile_entries::{find_version, version_entry};
 use super::{AffectedPool, ImpactEntry, ProfileOutline, ProfileRevision};
-use crate::analysis::forecast::{FlavorChange, ValueChange};
-use crate::analysis::messages::losses::{describe_loss, explain_loss};
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{format_date, group_by_key, join_with_and, pluralize};
-use crate::base::config::risk::RiskKind;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::gardener::flavor_map::losses::Loss;
-use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::shoot::ImageVersion;
 
 /// Something that a version does to the pools that maintenance would update to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ReleaseEffect {
+pub struct ReleaseEffect {
     pub kind: ReleaseEffectKind,
     /// Empty for Kubernetes.
     pub image: String,
@@ -32,7 +34,7 @@ pub(crate) struct ReleaseEffect {
 
 /// Most important first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReleaseEffectKind {
+pub enum ReleaseEffectKind {
     /// The flavor with this name is declared, but `providerConfig` does not have it.
     UnmappedFlavor(String),
     /// The values that cause the risk, and the [`FlavorChange::transition`].
@@ -64,14 +66,14 @@ pub(crate) enum ReleaseEffectKind {
 
 /// The expiration date that a NamespacedCloudProfile sets for a version of its parent.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct DateOverride {
+pub struct DateOverride {
     pub date: Time,
     pub profile: String,
 }
 
 /// An effect with the pools or machine types that it reaches.
 #[derive(Clone, Debug)]
-pub(crate) struct ReleaseImpact<'a> {
+pub struct ReleaseImpact<'a> {
     pub effect: ReleaseEffect,
     pub place: Option<Place>,
     pub machine_types: BTreeSet<&'a str>,
@@ -107,18 +109,18 @@ impl ReleaseEffect {
         (&self.image, &self.version)
     }
 
-    pub(crate) fn entry(&self) -> ImpactEntry<'_> {
+    pub fn entry(&self) -> ImpactEntry<'_> {
         version_entry(self.image_version())
     }
 
-    pub(crate) fn loss(&self) -> Option<&Loss> {
+    pub fn loss(&self) -> Option<&Loss> {
         match &self.kind {
             ReleaseEffectKind::Loss(loss, _) => Some(loss),
             _ => None,
         }
     }
 
-    pub(crate) fn risk(&self) -> Option<RiskKind> {
+    pub fn risk(&self) -> Option<RiskKind> {
         match self.kind {
             ReleaseEffectKind::WorseFlavor(risk, ..) => Some(risk),
             _ => None,
@@ -126,7 +128,7 @@ impl ReleaseEffect {
     }
 
     /// Whether some machine types get another flavor, or none.
-    pub(crate) fn changes_selection(&self) -> bool {
+    pub fn changes_selection(&self) -> bool {
         !matches!(
             self.kind,
             ReleaseEffectKind::Unavailable
@@ -138,12 +140,12 @@ impl ReleaseEffect {
     }
 
     /// Whether the version lacks the flavor that the pools need.
-    pub(crate) fn lacks_flavor(&self) -> bool {
+    pub fn lacks_flavor(&self) -> bool {
         matches!(self.kind, ReleaseEffectKind::NoFlavor | ReleaseEffectKind::UnmappedFlavor(_))
     }
 
     /// Returns a clause about `users`, which names pools or machine types.
-    pub(crate) fn describe(&self, users: &str) -> String {
+    pub fn describe(&self, users: &str) -> String {
         let mut version = format_version(self.image_version());
         if self.is_preview {
             version.insert_str(0, "the preview ");
@@ -203,7 +205,7 @@ impl ReleaseEffect {
     }
 
     /// Explains a risk that the description does not make obvious.
-    pub(crate) fn explain(&self) -> Option<String> {
+    pub fn explain(&self) -> Option<String> {
         if let Some(loss) = self.loss() {
             return explain_loss(loss);
         }
@@ -225,7 +227,7 @@ impl ReleaseEffect {
 }
 
 /// Names the users of a version if their Shoots are not known.
-pub(crate) fn name_machine_types(list: &MachineTypeList) -> String {
+pub fn name_machine_types(list: &MachineTypeList) -> String {
     if list.names.is_empty() { "automatic updates".to_owned() } else { list.describe() }
 }
 
@@ -256,7 +258,7 @@ impl<'a> ReleaseImpact<'a> {
         Self { baseline: Some(baseline), ..self }
     }
 
-    pub(crate) fn list_machine_types(&self) -> MachineTypeList {
+    pub fn list_machine_types(&self) -> MachineTypeList {
         self.profile.list_machine_types(self.machine_types.iter().copied())
     }
 

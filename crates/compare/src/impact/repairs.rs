@@ -2,11 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::{Impact, ImpactKind};
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
-use crate::gardener::shoot::ImageVersion;
 
 /// Marks the repairs. A change that is one for only some of its machine types is split.
 pub(super) fn mark_repairs<'a>(

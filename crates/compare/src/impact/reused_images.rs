@@ -2,13 +2,14 @@
 
 use std::collections::HashMap;
 
+use cpcap_gardener::provider::lookup::references::{
+    ReferenceUse, are_different_releases, list_references,
+};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::ProfileRevision;
 use super::causes::ProfileComparison;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
-use crate::gardener::provider::lookup::references::{
-    ReferenceUse, are_different_releases, list_references,
-};
-use crate::gardener::shoot::ImageVersion;
 
 /// Reports the first reference of a version that the base has for exactly one other release.
 /// `provider/shared-artifact` reports it instead if it is pinned, and that release still has it.

@@ -3,25 +3,26 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-use crate::analysis::forecast::{FlavorValues, sort_capabilities};
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::flavors::describe_incompatibility;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::{
+use cpcap_analysis::forecast::{FlavorValues, sort_capabilities};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::flavors::describe_incompatibility;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImageVersion, MachineType,
 };
-use crate::base::model::time::Time;
-use crate::base::source::{Place, Span};
-use crate::compare::impact::{ChangeValue, ImpactCause, ProfileOutline};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::{Answer, Mismatch};
-use crate::gardener::image_selection::ImageSelector;
-use crate::gardener::maintenance::Maintenance;
-use crate::gardener::matching::{
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Place, Span};
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::flavor_map::{Answer, Mismatch};
+use cpcap_gardener::image_selection::ImageSelector;
+use cpcap_gardener::maintenance::Maintenance;
+use cpcap_gardener::matching::{
     Incompatibility, IndexedImageVersion, MachineClassId, Matcher, PairVerdict,
 };
-use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::shoot::ProfileCatalog;
+use cpcap_gardener::provider::lookup::Catalog;
+use cpcap_gardener::shoot::ProfileCatalog;
+
+use crate::impact::{ChangeValue, ImpactCause, ProfileOutline};
 
 /// One revision of a profile, with indexes for lookups by name.
 #[derive(Debug)]
@@ -42,7 +43,6 @@ pub(crate) struct ProfileRevision<'a> {
 
 impl<'a> ProfileRevision<'a> {
     /// Prepares a profile for comparison as of `now`.
-    #[must_use]
     pub(crate) fn new(
         profile: &'a EffectiveProfile<'a>,
         matcher: &'a Matcher<'a, 'a>,

@@ -2,22 +2,23 @@
 
 use std::sync::Arc;
 
+use cpcap_analysis::forecast::Regression;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::impl_detach;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Place;
+use cpcap_gardener::maintenance::{Cluster, MaintainedPool};
+
 use super::{AffectedPool, ImpactEntry, ReleaseImpact, Risk, name_machine_types};
-use crate::analysis::forecast::Regression;
-use crate::analysis::messages::group_by_key;
-use crate::base::config::risk::RiskKind;
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
-use crate::gardener::maintenance::{Cluster, MaintainedPool};
 
 const UNMAPPED_FLAVOR: &str =
     "the provider's webhook keeps only the flavors that `providerConfig` maps to an image";
 
 /// A way in which some Shoots are worse off after a change.
 #[derive(Clone, Debug)]
-pub(crate) struct ShootRisk<'a> {
+pub struct ShootRisk<'a> {
     pub kind: RiskKind,
     /// Whether a `RiskKind::ArtifactChanged` concerns only accelerated networking.
     pub is_networking: bool,
@@ -44,7 +45,7 @@ pub(crate) struct ShootRisk<'a> {
 
 /// What a change means for the Shoots that are not in the input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum UnseenHarm {
+pub enum UnseenHarm {
     /// No Shoot is expected to be worse off, for example because the entry had expired.
     Unlikely,
     /// The change withdraws or replaces something, which is fine if no Shoot uses it.

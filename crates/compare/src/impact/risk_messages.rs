@@ -1,26 +1,27 @@
 //! Describes a regression of a forecast, and names the profile entries that it involves.
 
+use cpcap_analysis::forecast::{
+    Component, FlavorChange, FlavorValues, Harm, ImageArchitecture, ValueChange, VersionMove,
+};
+use cpcap_analysis::messages::QuoteStyle;
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_analysis::messages::artifacts::{
+    describe_consequence, describe_lookup_failure, format_fields,
+};
+use cpcap_analysis::messages::maintenance::explain_missing_upgrade_path;
+use cpcap_analysis::messages::rejections::{describe_rejection, format_version};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::{
+    CandidateExclusion, ExcludedTargets, ImageFilter, MaintainedPool, PoolImage, just_after,
+};
+use cpcap_gardener::node_setup::describe_networking_change;
+use cpcap_gardener::shoot::{ImageVersion, RejectionCause};
+
 use super::profile_entries::{find_rejected_entry, find_version, version_entry};
 use super::releases::ReleaseImpact;
 use super::risk::PoolRegression;
 use super::{ImpactEntry, ProfileRevision, ShootRisk, UnseenHarm};
-use crate::analysis::forecast::{
-    Component, FlavorChange, FlavorValues, Harm, ImageArchitecture, ValueChange, VersionMove,
-};
-use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::answers::describe_conflict;
-use crate::analysis::messages::artifacts::{
-    describe_consequence, describe_lookup_failure, format_fields,
-};
-use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
-use crate::analysis::messages::rejections::{describe_rejection, format_version};
-use crate::base::config::risk::RiskKind;
-use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::{
-    CandidateExclusion, ExcludedTargets, ImageFilter, MaintainedPool, PoolImage, just_after,
-};
-use crate::gardener::node_setup::describe_networking_change;
-use crate::gardener::shoot::{ImageVersion, RejectionCause};
 
 pub(super) fn describe_regression<'a>(
     located: &PoolRegression<'a>,

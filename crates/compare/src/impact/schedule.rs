@@ -1,11 +1,12 @@
 //! The maintenance updates that a change schedules, with the nodes that they drain.
 
+use cpcap_analysis::forecast::{Component, ScheduledUpdate};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::impl_detach;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_gardener::nodes::{NodeRange, PoolState, is_hibernated};
+
 use super::AffectedPool;
-use crate::analysis::forecast::{Component, ScheduledUpdate};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::shoot::Shoot;
-use crate::base::pool::impl_detach;
-use crate::gardener::nodes::{NodeRange, PoolState, is_hibernated};
 
 /// An update of one Shoot that the old revision does not have.
 #[derive(Clone, Debug)]

@@ -2,20 +2,21 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::messages::flavors::name_selection;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::flavor_map::succession::FlavorPairing;
+use cpcap_gardener::matching::{
+    DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType, default_image,
+};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::{
     FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision,
 };
-use crate::analysis::messages::flavors::name_selection;
-use crate::base::model::lifecycle::Classification;
-use crate::base::revisions::{Revisions, Side};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::succession::FlavorPairing;
-use crate::gardener::matching::{
-    DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType, default_image,
-};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::shoot::ImageVersion;
 
 const NO_FLAVOR: &str = "no flavor";
 

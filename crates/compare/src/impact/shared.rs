@@ -1,15 +1,16 @@
 //! The parts of a comparison that the children of one CloudProfile have in common.
 
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+
 use super::causes::ProfileComparison;
 use super::compatibility::{MachineTypeGroup, compare_compatibility};
 use super::maps::ComparedMaps;
 use super::revision::classify_capability_changes;
 use super::upgrade_paths::compare_image_paths;
 use super::{Impact, ProfileRevision};
-use crate::analysis::forecast::ProfileEdits;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::InheritedResults;
+use crate::impact::InheritedResults;
 
 /// The results that depend only on images, machine types and the names of Kubernetes versions.
 /// Profiles that inherit all of these can use the same instance.

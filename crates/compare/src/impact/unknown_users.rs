@@ -1,5 +1,17 @@
 //! Finds what the edits to a profile do to Shoots that are not in the input, and so have no forecast.
 
+use cpcap_analysis::forecast::Component;
+use cpcap_analysis::messages::QuoteStyle;
+use cpcap_analysis::messages::maintenance::describe_missing_upgrade_path;
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
+use cpcap_gardener::matching::IndexedMachineType;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::causes::ProfileComparison;
 use super::profile_entries::version_entry;
 use super::properties::PROVIDER_TYPE;
@@ -7,17 +19,6 @@ use super::{
     ChangeValue, FlavorEffect, Impact, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileOutline,
     ProfileRevision, Risk, ShootRisk, UnseenHarm,
 };
-use crate::analysis::forecast::Component;
-use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
-use crate::analysis::messages::rejections::format_version;
-use crate::base::config::risk::RiskKind;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::shoot::ImageVersion;
 
 /// Finds the targets of the versions that expire earlier, for a Shoot without special requirements.
 pub(super) fn add_forced_targets<'a>(

@@ -1,5 +1,9 @@
 //! Describes how a profile change alters the next maintenance window of its Shoots.
 
+use cpcap_analysis::forecast::{Component, Harm, NextUpdate, UpdateChange};
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::maintenance::Cluster;
+
 use super::causes::ProfileComparison;
 use super::merging::ChangeMerger;
 use super::profile_entries::{find_version, version_entry};
@@ -7,9 +11,6 @@ use super::risk::PoolRegression;
 use super::{
     AffectedPool, ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
 };
-use crate::analysis::forecast::{Component, Harm, NextUpdate, UpdateChange};
-use crate::analysis::messages::group_by_key;
-use crate::gardener::maintenance::Cluster;
 
 /// A different update of one worker pool, or of a control plane.
 pub(super) struct PoolUpdate<'a> {

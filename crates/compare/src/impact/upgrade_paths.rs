@@ -3,20 +3,21 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::causes::ProfileComparison;
-use crate::compare::impact::{
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::{ExpirableVersion, MachineImage};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
+use cpcap_gardener::matching::IndexedMachineType;
+
+use crate::impact::causes::ProfileComparison;
+use crate::impact::{
     ChangeValue, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
     MissingUpgradePath, ProfileRevision,
 };
-use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
-use crate::gardener::matching::IndexedMachineType;
 
 /// The list, image (empty for Kubernetes) and version, and whether only in-place pools are affected.
 /// A dead end that only gets another reason is no change.

@@ -2,11 +2,11 @@
 
 use std::cmp::Ordering;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::natural::natural_all;
-use crate::base::model::shoot::Shoot;
-use crate::base::pool::impl_detach;
-use crate::base::source::Place;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::impl_detach;
+use cpcap_base::model::natural::natural_all;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::source::Place;
 
 /// A worker pool, or the whole Shoot if `pool` is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

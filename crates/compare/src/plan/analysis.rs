@@ -1,5 +1,17 @@
 //! Applies the paired objects to the simulated API server, and computes the impacts of the change.
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::binding_successors::link_binding_successors;
+use cpcap_analysis::landscape::shoot_counts::ShootCounts;
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
+use cpcap_base::config::Settings;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::Finding;
+use cpcap_base::progress::Step;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+
 use super::dry_run::IsolatedSimulation;
 use super::gaps::missing_profiles::sort_missing_profiles;
 use super::gaps::placeholders::PlaceholderReview;
@@ -23,22 +35,11 @@ use super::{
     ChangedObject, Comparison, NodePlan, OpenQuestion, ServerDryRun, fold_shared_mistakes,
     neighbors,
 };
-use crate::analysis::Snapshot;
-use crate::analysis::binding_successors::link_binding_successors;
-use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
-use crate::base::config::Settings;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
-use crate::base::progress::Step;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{CompareOptions, InheritedResults};
-use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
-use crate::compare::plan::hazards::add_hazards;
-use crate::compare::plan::pairs::overrides::{add_override_effects, find_dropped_overrides};
-use crate::compare::plan::pairs::removals::Removal;
-use crate::gardener::flavor_map::comparison::EditTrust;
+use crate::impact::{CompareOptions, InheritedResults};
+use crate::plan::gaps::unknown_extensions::find_unchecked_configs;
+use crate::plan::hazards::add_hazards;
+use crate::plan::pairs::overrides::{add_override_effects, find_dropped_overrides};
+use crate::plan::pairs::removals::Removal;
 
 /// Owns what the result of [`analyze_pairs`] borrows.
 #[derive(Default)]

@@ -18,37 +18,37 @@ mod rejections;
 mod results;
 mod units;
 
-pub(crate) use self::pairs::projects::ProjectEffects;
-use crate::analysis::landscape::ParsedFile;
-use crate::base::config::Settings;
-use crate::base::finding::Finding;
-use crate::gardener::flavor_map::comparison::EditTrust;
-pub(crate) use results::overrides::VersionExtension;
+pub use self::pairs::projects::ProjectEffects;
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::Finding;
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+pub use results::overrides::VersionExtension;
 
-pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
-pub(crate) use dry_run::{
+pub(crate) use cpcap_base::diagnostic::DiagnosticKind;
+pub use cpcap_base::diagnostic::SideEffect;
+pub use dry_run::{
     DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
     DryRunVerb, ServerDryRun, is_refutable,
 };
 pub(crate) use hazards::read_purpose;
-pub(crate) use pairs::loss_owners::LossOwner;
-pub(crate) use rejections::repeated_errors::fold_shared_mistakes;
-pub use results::changed::ChangeState;
-pub use results::changed::ChangedObject;
-pub(crate) use results::changed::DanglingReferences;
+pub use pairs::loss_owners::LossOwner;
+pub use rejections::repeated_errors::fold_shared_mistakes;
+pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
 pub use results::comparison::Comparison;
 pub(crate) use results::diagnostics::Diagnostic;
-pub(crate) use results::edited_value::FieldEdit;
-pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
-pub(crate) use results::merged_profiles::MergedProfiles;
-pub(crate) use results::nodes::{
-    DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,
-    PlannedHibernation, PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan,
-    count_shoots,
+pub use results::edited_value::FieldEdit;
+pub(crate) use results::harms::ShootHazards;
+pub use results::harms::{Harm, NeighborHazard};
+pub use results::merged_profiles::MergedProfiles;
+pub use results::nodes::{
+    DeletionOutcome, EndangeredShoot, NodePlan, NodeRisk, NodeStep, NodeTotals, PlannedHibernation,
+    PlannedPool, RemovedPoolName, ShootEvent, ShootPlan, count_shoots,
 };
+pub(crate) use results::nodes::{ImageRollback, PlannedRemoval};
 pub use results::parsed_revisions::ParsedRevisions;
-pub(crate) use results::question::{OpenQuestion, OpenReason};
-pub(in crate::compare) use results::rendering::find_unapplied_patch;
+pub use results::question::{OpenQuestion, OpenReason};
+pub(crate) use results::rendering::find_unapplied_patch;
 
 use analysis::{AnalysisStorage, analyze_pairs};
 use pairing::{PairingStorage, pair_revisions};
@@ -56,13 +56,13 @@ use rejections::findings::ComparisonExtent;
 
 /// Owns the intermediate values that one [`Comparison`] borrows.
 #[derive(Default)]
-pub(crate) struct ComparisonStorage<'a> {
+pub struct ComparisonStorage<'a> {
     pairing: PairingStorage<'a>,
     analysis: AnalysisStorage<'a>,
 }
 
 /// Compares two revisions as a deployment would apply them.
-pub(crate) fn compare_revisions<'a>(
+pub fn compare_revisions<'a>(
     revisions: ParsedRevisions<'a>,
     settings: &'a Settings,
     storage: &'a mut ComparisonStorage<'a>,
@@ -75,7 +75,7 @@ pub(crate) fn compare_revisions<'a>(
 }
 
 /// The result of [`compare_with_base`].
-pub(crate) struct BaseComparison<'a> {
+pub struct BaseComparison<'a> {
     pub comparison: Comparison<'a>,
     /// The problems that the base already has in untouched objects.
     pub existing: Vec<Finding>,
@@ -85,7 +85,7 @@ pub(crate) struct BaseComparison<'a> {
 
 /// Like [`compare_revisions`], but takes the old revision as deployed. A `dry_run` corrects the
 /// simulation.
-pub(crate) fn compare_with_base<'a>(
+pub fn compare_with_base<'a>(
     revisions: ParsedRevisions<'a>,
     settings: &'a Settings,
     trust: EditTrust,

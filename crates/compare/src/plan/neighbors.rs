@@ -1,12 +1,13 @@
 //! Finds the rejections that depend on other objects than profiles.
 
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_apply::{check_reference_order, is_rejection};
+use cpcap_base::config::Settings;
+use cpcap_base::finding::Finding;
+use cpcap_linter::neighbors::{NeighborScope, check_neighbors};
+use cpcap_linter::suppress::anchor_findings;
+
 use super::pairing::PairedRevisions;
-use crate::analysis::neighbors::Neighbors;
-use crate::apply::{check_reference_order, is_rejection};
-use crate::base::config::Settings;
-use crate::base::finding::Finding;
-use crate::linter::neighbors::{NeighborScope, check_neighbors};
-use crate::linter::suppress::anchor_findings;
 
 pub(super) fn find_rejections(
     paired: &PairedRevisions<'_>,

@@ -3,19 +3,20 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::forecast::{ForecastSubject, Forecaster};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
-use crate::base::config::Settings;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
-use crate::base::source::Place;
-use crate::compare::impact::ProfileRevision;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{ChangedObject, Harm, NeighborHazard, read_purpose};
-use crate::gardener::apply::field_at;
-use crate::gardener::shoot::{ProfileAvailability, default_shoot};
+use cpcap_analysis::forecast::{ForecastSubject, Forecaster};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
+use cpcap_base::config::Settings;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Place;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::shoot::{ProfileAvailability, default_shoot};
+
+use crate::impact::ProfileRevision;
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::plan::{ChangedObject, Harm, NeighborHazard, read_purpose};
 
 /// A Shoot with pools that are new or have a new image.
 struct EditedShoot<'a> {
@@ -32,7 +33,7 @@ pub(super) fn find_lost_variants<'a>(
     rejections: &[Finding],
 ) -> Vec<NeighborHazard> {
     let rejected: HashSet<_> =
-        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
+        rejections.iter().map(cpcap_base::finding::Finding::subject_id).collect();
     let risks = objects.iter().flat_map(|object| &object.risks);
     let at_risk: HashSet<_> = risks
         .filter(|risk| matches!(risk.kind, RiskKind::VariantChanged | RiskKind::Unbootable))

@@ -2,12 +2,13 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Place;
-use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::{Harm, NeighborHazard, read_purpose};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Place;
+
+use crate::plan::pairs::objects::ComparedRevisions;
+use crate::plan::{Harm, NeighborHazard, read_purpose};
 
 /// The limit can change in a Shoot's profile, in its parent, or through a move to another profile.
 /// The pools can also be resized beyond it, or belong to a new Shoot.

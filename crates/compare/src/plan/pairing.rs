@@ -1,5 +1,11 @@
 //! Decodes two revisions, separates them from their context, and pairs their objects.
 
+use cpcap_analysis::landscape::context_overlap::HomeFiles;
+use cpcap_analysis::landscape::pairing::AmbiguousGroup;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+
 use super::ParsedRevisions;
 use super::gaps::namespaces;
 use super::pairs::objects::{ObjectPair, pair_objects};
@@ -9,11 +15,6 @@ use super::pairs::unreadable::UnreadableDocuments;
 use super::rejections::findings::ComparisonExtent;
 use super::results::diagnostics::Diagnostics;
 use super::units::{RevisionObjects, UnitEffects};
-use crate::analysis::landscape::context_overlap::HomeFiles;
-use crate::analysis::landscape::pairing::AmbiguousGroup;
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
 
 /// The readable objects of two revisions, and how they correspond.
 pub(super) struct PairedRevisions<'a> {

@@ -5,27 +5,25 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use serde_json::Value;
-
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
-use crate::base::source::{GapEffect, Place};
-use crate::compare::impact::{ImpactEntry, ImpactEntryKind, ShootRisk, UnseenHarm};
-use crate::compare::plan::gaps::unseen_shoots::{list_users, report_partial_fleet};
-use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::compare::plan::{
-    ChangeState, ChangedObject, FieldEdit, Harm, NeighborHazard, read_purpose,
-};
-use crate::gardener::apply::field_at;
-use crate::gardener::provider::added_entries::is_harmless_addition;
-use crate::gardener::provider::setting_lists::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{GapEffect, Place};
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::provider::added_entries::is_harmless_addition;
+use cpcap_gardener::provider::setting_lists::{
     EntryRole, SettingList, SettingQuery, list_settings, to_json,
 };
+use serde_json::Value;
+
+use crate::impact::{ImpactEntry, ImpactEntryKind, ShootRisk, UnseenHarm};
+use crate::plan::gaps::unseen_shoots::{list_users, report_partial_fleet};
+use crate::plan::pairs::objects::ComparedRevisions;
+use crate::plan::results::diagnostics::Diagnostic;
+use crate::plan::{ChangeState, ChangedObject, FieldEdit, Harm, NeighborHazard, read_purpose};
 
 const PROVIDER_CONFIG: &str = "spec.providerConfig";
 const CONSTRAINTS: &str = "spec.providerConfig.constraints";
@@ -63,7 +61,7 @@ pub(crate) fn examine_provider_lists<'a>(
 ) -> Vec<NeighborHazard> {
     let at_risk = list_shoots_at_risk(objects);
     let rejected: HashSet<_> =
-        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
+        rejections.iter().map(cpcap_base::finding::Finding::subject_id).collect();
     let mut hazards = Vec::new();
     for object in objects {
         let lists = find_edited_lists(object);

@@ -2,16 +2,17 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::capitalize;
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_linter::rules::shoot::blocked_update;
+use cpcap_linter::rules::yaml::unrendered_template;
+use cpcap_linter::rules::{self, RuleRole};
+
 use super::{AssessedItem, Assessment, Category, ExitPolicy, ItemContent, RiskDecision};
-use crate::analysis::messages::capitalize;
-use crate::base::config::file::NAME;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::compare::plan::{ChangeState, OpenReason, read_purpose};
-use crate::linter::rules::shoot::blocked_update;
-use crate::linter::rules::yaml::unrendered_template;
-use crate::linter::rules::{self, RuleRole};
+use crate::plan::{ChangeState, OpenReason, read_purpose};
 
 /// A value of `check.allow-missing`.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -89,7 +90,7 @@ impl Assessment<'_> {
     }
 
     /// Names the setting with which a failing unknown passes.
-    pub(crate) fn suggest_allowance(&self, item: &AssessedItem<'_>) -> Option<String> {
+    pub fn suggest_allowance(&self, item: &AssessedItem<'_>) -> Option<String> {
         // With an export or a similar name, something else is more likely to be wrong.
         let has_export = !self.comparison.coverage.exports.is_empty();
         let has_candidate =

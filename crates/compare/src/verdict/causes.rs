@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::config::risk::RiskKind;
-use crate::base::model::version::Version;
-use crate::compare::impact::{
-    Impact, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, ShootRisk,
-};
-use crate::compare::plan::ChangedObject;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::model::version::Version;
+
+use crate::impact::{Impact, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, ShootRisk};
+use crate::plan::ChangedObject;
 
 /// What happens to some of the affected Shoots.
-pub(crate) struct RiskEffect<'a> {
+pub struct RiskEffect<'a> {
     pub risk: &'a ShootRisk<'a>,
     /// The changes that lead to it, most severe first. They help to find and describe its cause.
     pub changes: Vec<&'a Impact<'a>>,
@@ -18,7 +17,7 @@ pub(crate) struct RiskEffect<'a> {
 
 /// Identifies a cause within one comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct CauseId {
+pub struct CauseId {
     object: usize,
     /// The position of the edit among the object's changes. Higher numbers are unlisted edits.
     number: usize,

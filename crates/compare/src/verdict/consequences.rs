@@ -3,24 +3,25 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_base::finding::{Finding, FindingCause, Subject};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{Place, Sources};
+use cpcap_linter::rules;
+
 use super::{AssessedItem, Assessment, Category, EditKey, ItemContent};
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::finding::{Finding, FindingCause, Subject};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{Place, Sources};
-use crate::linter::rules;
 
 /// Identifies a finding that both the linter and the simulated API server report.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct FindingId {
+pub struct FindingId {
     rule: &'static str,
     subject: Arc<Subject>,
     field: FieldPath,
 }
 
 impl FindingId {
-    pub(crate) fn new(finding: &Finding) -> Self {
+    pub fn new(finding: &Finding) -> Self {
         Self {
             rule: finding.rule,
             subject: Arc::clone(&finding.subject),
@@ -28,7 +29,7 @@ impl FindingId {
         }
     }
 
-    pub(crate) fn of_cause(finding: &Finding) -> Option<Self> {
+    pub fn of_cause(finding: &Finding) -> Option<Self> {
         let cause = finding.cause.as_ref()?;
         let subject = Arc::clone(cause.subject.as_ref().unwrap_or(&finding.subject));
         Some(Self { rule: cause.rule, subject, field: cause.field.clone() })
@@ -89,12 +90,12 @@ impl AssessedItem<'_> {
 
 impl<'a> Assessment<'a> {
     /// Lists the items that people see. Without `expand`, a consequence is only counted.
-    pub(crate) fn list_shown(&self, expand: bool) -> impl Iterator<Item = &AssessedItem<'a>> {
+    pub fn list_shown(&self, expand: bool) -> impl Iterator<Item = &AssessedItem<'a>> {
         self.items.iter().filter(move |item| expand || item.follows.is_none())
     }
 
     /// Lists the category of each item that follows from a finding.
-    pub(crate) fn list_consequences(&self, cause: &Finding) -> Vec<Category> {
+    pub fn list_consequences(&self, cause: &Finding) -> Vec<Category> {
         let follows = |item: &&AssessedItem<'_>| {
             item.follows.as_ref().is_some_and(|followed| {
                 followed.key() == cause.key() && followed.subject.as_ref() == Some(&cause.subject)
@@ -104,7 +105,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Marks the findings whose cause fails the check. `links` are the causes that the linter found.
-    pub(crate) fn mark_linked_findings(&mut self, links: &HashMap<FindingId, FindingId>) {
+    pub fn mark_linked_findings(&mut self, links: &HashMap<FindingId, FindingId>) {
         let find_link = |finding: &Finding| {
             links.get(&FindingId::new(finding)).cloned().or_else(|| FindingId::of_cause(finding))
         };
@@ -129,7 +130,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Marks the warnings and gaps that only follow from a mistake in values or in a patch.
-    pub(crate) fn mark_input_consequences(&mut self, sources: &Sources) {
+    pub fn mark_input_consequences(&mut self, sources: &Sources) {
         let locate = |place: Place| {
             let source = sources.get(place.file);
             (source.name(), source.line_index(place.span.start))
@@ -163,20 +164,20 @@ impl<'a> Assessment<'a> {
     }
 
     /// Whether a warning is listed above the errors and risks, because it causes one of them.
-    pub(crate) fn explains_failure(&self, warning: &Finding) -> bool {
+    pub fn explains_failure(&self, warning: &Finding) -> bool {
         self.failure_causes.contains(&FindingId::new(warning))
             && self.items.iter().any(|item| item.fails)
     }
 
     /// Whether one of `causes` fails the check, and anything else is left to explain.
-    pub(crate) fn needs_trial(&self, causes: &[FindingId]) -> bool {
+    pub fn needs_trial(&self, causes: &[FindingId]) -> bool {
         let failing = self.index_failing_findings();
         let count = causes.iter().filter(|cause| failing.contains_key(cause)).count();
         count > 0 && self.list_shown(false).filter(|item| item.is_simulated()).count() > count
     }
 
     /// Marks the items that are missing from `repaired`, the same change without the `causes`.
-    pub(crate) fn mark_repaired(&mut self, causes: &[FindingId], repaired: &Assessment<'_>) {
+    pub fn mark_repaired(&mut self, causes: &[FindingId], repaired: &Assessment<'_>) {
         let failing = self.index_failing_findings();
         let positions: Vec<usize> =
             causes.iter().filter_map(|cause| failing.get(cause).copied()).collect();

@@ -3,17 +3,18 @@
 use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
+use cpcap_base::coverage::{CoverageGap, CoverageQuestion};
+use cpcap_base::deployment::ExportSummary;
+use cpcap_base::finding::{Finding, Severity, Subject};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_linter::rules::schema::unknown_field;
+
 use super::{AssessedItem, Assessment, Category, ItemContent, RiskDecision};
-use crate::base::coverage::{CoverageGap, CoverageQuestion};
-use crate::base::deployment::ExportSummary;
-use crate::base::finding::{Finding, Severity, Subject};
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
-use crate::compare::duplicates::Duplicates;
-use crate::compare::plan::{ChangeState, OpenReason, find_unapplied_patch};
-use crate::linter::rules::schema::unknown_field;
+use crate::changed_files::{ChangedFile, Obstacle, Reach};
+use crate::duplicates::Duplicates;
+use crate::plan::{ChangeState, OpenReason, find_unapplied_patch};
 
 /// The answers to the coverage questions. There is no default: it is derived from an assessment.
 #[derive(Clone, Debug)]
@@ -24,7 +25,7 @@ pub(crate) struct Coverage {
 
 /// Something that was not checked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct RecordedGap {
+pub struct RecordedGap {
     pub kind: CoverageGap,
     pub subject: GapSubject,
     /// Whether it fails the command.
@@ -37,7 +38,7 @@ pub(crate) struct RecordedGap {
 
 /// What a gap is about.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum GapSubject {
+pub enum GapSubject {
     File(String),
     /// The kind, and the name with its namespace if there is one.
     Object(String, Option<String>),
@@ -79,7 +80,7 @@ impl fmt::Display for GapSubject {
 
 /// Proof that every coverage question has a positive answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct CompleteCoverage(());
+pub struct CompleteCoverage(());
 
 impl Coverage {
     pub(super) fn new(assessment: &Assessment<'_>, sources: &Sources) -> Self {
@@ -151,7 +152,7 @@ impl Coverage {
 
 impl Assessment<'_> {
     /// Marks the gaps that only the consequences of an error have.
-    pub(crate) fn mark_consequent_gaps(&mut self, sources: &Sources) {
+    pub fn mark_consequent_gaps(&mut self, sources: &Sources) {
         let (folded, shown): (Vec<_>, Vec<_>) =
             self.items.iter().partition(|item| item.follows.is_some());
         let list_gaps = |items: Vec<&AssessedItem<'_>>| -> BTreeSet<_> {
@@ -180,12 +181,7 @@ impl Assessment<'_> {
         fields.collect()
     }
 
-    pub(crate) fn add_unanalyzed_field(
-        &mut self,
-        field: String,
-        finding: Finding,
-        sources: &Sources,
-    ) {
+    pub fn add_unanalyzed_field(&mut self, field: String, finding: Finding, sources: &Sources) {
         let field = GapSubject::Field(field);
         self.summary
             .unanalyzed_fields
@@ -194,14 +190,14 @@ impl Assessment<'_> {
     }
 
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
-    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Finding) {
+    pub fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Finding) {
         self.summary.record_gap(kind, subject);
         self.add_findings(Category::Gap, [finding]);
     }
 
     /// Adds the findings that the base has too. If the stored objects lack an unknown field of an
     /// edited manifest, the API server may never have accepted it.
-    pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
+    pub fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
         let deployment = sources.deployment();
         let edited: HashSet<_> = self
             .comparison
@@ -232,7 +228,7 @@ impl Assessment<'_> {
         }
     }
 
-    pub(crate) fn add_duplicates(&mut self, duplicates: Duplicates) {
+    pub fn add_duplicates(&mut self, duplicates: Duplicates) {
         for finding in duplicates.findings {
             // It is the error that fails, so the gap must not count as a second problem.
             let subject = GapSubject::from(&*finding.subject);
@@ -301,6 +297,6 @@ fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> GapSubje
 }
 
 /// Returns `Shoot garden-shop/web`.
-pub(crate) fn name_subject(subject: &Subject) -> String {
+pub fn name_subject(subject: &Subject) -> String {
     GapSubject::from(subject).to_string()
 }

@@ -1,19 +1,20 @@
 //! Identifies an edit independently of its object and landscape, so that a report lists it once.
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
+
 use super::{AssessedRisk, Assessment, RiskDecision};
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{
+use crate::impact::{
     ChangeValue, Impact, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,
 };
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, PlannedPool};
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
+use crate::plan::{ChangeState, ChangedObject, FieldEdit, PlannedPool};
 
 /// Equal for the items that one decision causes in several objects or landscapes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum EditKey {
+pub enum EditKey {
     Change(Box<ChangeKey>),
     Field {
         path: String,
@@ -57,7 +58,7 @@ pub(crate) enum EditKey {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum NodeStepKey {
+pub enum NodeStepKey {
     Resize {
         pool: String,
         zones: Vec<ZoneSize>,
@@ -69,7 +70,7 @@ pub(crate) enum NodeStepKey {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ZoneSize {
+pub struct ZoneSize {
     /// Set if the pool loses nodes. Otherwise it does not matter in which region the pool is.
     name: Option<String>,
     nodes: Revisions<Option<NodeRange>>,
@@ -77,14 +78,14 @@ pub(crate) struct ZoneSize {
 
 /// An entry of a profile or Shoot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct EntryName {
+pub struct EntryName {
     list: ImpactEntryKind,
     owner: String,
     name: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ChangeKey {
+pub struct ChangeKey {
     kind: ImpactKind,
     cause: Option<ImpactCause>,
     entry: Option<EntryName>,
@@ -98,7 +99,7 @@ pub(crate) struct ChangeKey {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum RiskCause {
+pub enum RiskCause {
     Edit(Box<EditKey>),
     /// An edit that is not among the changes, and the entry that it affects.
     Unlisted(Option<ImpactCause>, Option<EntryName>),
@@ -109,7 +110,7 @@ impl EntryName {
         Self { list: entry.list, owner: entry.of.to_owned(), name: entry.name.to_string() }
     }
 
-    pub(crate) fn entry(&self) -> ImpactEntry<'_> {
+    pub fn entry(&self) -> ImpactEntry<'_> {
         ImpactEntry::nested(self.list, &self.owner, self.name.as_str())
     }
 }
@@ -143,7 +144,7 @@ impl ChangeKey {
 
 /// Whether a default changes for most machine types, so that their names, which differ between
 /// profiles, add little.
-pub(crate) fn is_general_default(object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
+pub fn is_general_default(object: &ChangedObject<'_>, impact: &Impact<'_>) -> bool {
     object.profile.as_ref().is_some_and(|profile| {
         impact.kind() == ImpactKind::Default
             && 2 * impact.machine_types.len() > profile.machine_types().count()
@@ -151,11 +152,11 @@ pub(crate) fn is_general_default(object: &ChangedObject<'_>, impact: &Impact<'_>
 }
 
 impl EditKey {
-    pub(crate) fn for_change(object: &ChangedObject<'_>, impact: &Impact<'_>) -> Self {
+    pub fn for_change(object: &ChangedObject<'_>, impact: &Impact<'_>) -> Self {
         Self::Change(ChangeKey::new(object, impact))
     }
 
-    pub(crate) fn for_field(field: &FieldEdit) -> Self {
+    pub fn for_field(field: &FieldEdit) -> Self {
         Self::Field {
             path: field.path.to_string(),
             values: field
@@ -166,7 +167,7 @@ impl EditKey {
         }
     }
 
-    pub(crate) fn for_object(object: &ChangedObject<'_>) -> Self {
+    pub fn for_object(object: &ChangedObject<'_>) -> Self {
         Self::Object {
             state: object.state,
             kind: object.item.object.kind.as_str(),
@@ -174,7 +175,7 @@ impl EditKey {
         }
     }
 
-    pub(crate) fn for_finding(assessment: &Assessment<'_>, finding: &Finding) -> Self {
+    pub fn for_finding(assessment: &Assessment<'_>, finding: &Finding) -> Self {
         let removal = assessment.rejected_removal(finding);
         if let Some(entry) = removal.and_then(|change| change.entry.as_ref()) {
             return Self::Removal(EntryName::new(entry));
@@ -190,7 +191,7 @@ impl EditKey {
         }
     }
 
-    pub(crate) fn for_risk(risk: &AssessedRisk<'_>) -> Self {
+    pub fn for_risk(risk: &AssessedRisk<'_>) -> Self {
         let first = &risk.effects[0];
         let cause = match risk.edit {
             Some(edit) => {
@@ -211,7 +212,7 @@ impl EditKey {
     }
 
     /// The edit that an entry with this key names, whether or not it causes a problem.
-    pub(crate) fn named_edit(&self) -> Option<Self> {
+    pub fn named_edit(&self) -> Option<Self> {
         match self {
             Self::Risk { cause: RiskCause::Edit(edit), .. } => Some(Self::clone(edit)),
             Self::Removal(_) => Some(self.clone()),
@@ -221,7 +222,7 @@ impl EditKey {
     }
 
     /// The version whose classification or dates change.
-    pub(crate) fn reclassified_version(&self) -> Option<ImpactEntry<'_>> {
+    pub fn reclassified_version(&self) -> Option<ImpactEntry<'_>> {
         match self {
             Self::Change(change) if change.kind == ImpactKind::Classification => {
                 change.entry.as_ref().map(EntryName::entry)
@@ -231,7 +232,7 @@ impl EditKey {
     }
 
     /// The rule of a finding.
-    pub(crate) fn rule(&self) -> Option<&'static str> {
+    pub fn rule(&self) -> Option<&'static str> {
         match self {
             Self::Finding { rule, .. } => Some(rule),
             _ => None,
@@ -239,7 +240,7 @@ impl EditKey {
     }
 
     /// The message of a finding.
-    pub(crate) fn message(&self) -> Option<&str> {
+    pub fn message(&self) -> Option<&str> {
         match self {
             Self::Finding { message, .. } => Some(message),
             _ => None,
@@ -247,7 +248,7 @@ impl EditKey {
     }
 
     /// The rule of a finding, and the value that it rejects.
-    pub(crate) fn rejected_value(&self) -> Option<(&'static str, String)> {
+    pub fn rejected_value(&self) -> Option<(&'static str, String)> {
         match self {
             Self::Finding { rule, value, .. } => Some((rule, value.clone()?)),
             _ => None,
@@ -255,7 +256,7 @@ impl EditKey {
     }
 
     /// Equal for the findings about one mistake whose messages name different things.
-    pub(crate) fn mistake(&self) -> Option<(&'static str, String)> {
+    pub fn mistake(&self) -> Option<(&'static str, String)> {
         match self {
             Self::Finding { rule, anchor, .. } if !anchor.is_empty() => {
                 Some((rule, anchor.clone()))
@@ -275,7 +276,7 @@ impl EditKey {
         change.entry.clone().map(Self::Removal)
     }
 
-    pub(crate) fn for_resize(change: &PoolChange) -> Self {
+    pub fn for_resize(change: &PoolChange) -> Self {
         let loses_nodes = change.removed_nodes().maximum > 0;
         let zones = change.zones.iter().map(|zone| ZoneSize {
             name: loses_nodes.then(|| zone.name.clone()),
@@ -292,11 +293,11 @@ impl EditKey {
         })
     }
 
-    pub(crate) fn for_hibernated_shoot() -> Self {
+    pub fn for_hibernated_shoot() -> Self {
         Self::NodeStep(NodeStepKey::StaysHibernated)
     }
 
-    pub(crate) fn for_rollout(pool: PlannedPool<'_>) -> Self {
+    pub fn for_rollout(pool: PlannedPool<'_>) -> Self {
         let causes = pool.change.action_causes();
         Self::Rollout {
             action: pool.change.action,

@@ -2,25 +2,26 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Place, Sources};
+use cpcap_gardener::nodes::HibernationKind;
+
 use super::causes::RiskEffect;
 use super::coverage::find_gap;
 use super::edit_keys::EntryName;
 use super::releases::ReleaseTotals;
 use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent, RiskDecision};
-use crate::base::config::risk::RiskKind;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
-use crate::base::model::time::Time;
-use crate::base::source::{Place, Sources};
-use crate::compare::changed_files::DELETED_IN_USE;
-use crate::compare::impact::{AffectedPool, ShootRisk};
-use crate::compare::plan::NodeRisk;
-use crate::gardener::nodes::HibernationKind;
+use crate::changed_files::DELETED_IN_USE;
+use crate::impact::{AffectedPool, ShootRisk};
+use crate::plan::NodeRisk;
 
 /// The errors, risks and failing gaps of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Failures {
+pub struct Failures {
     failing: Consequences,
     /// The risks that the policy accepts, unless the timeline or the node plan states them.
     accepted: Consequences,
@@ -39,7 +40,7 @@ pub(crate) type DescribeCause<'a> =
 
 /// Most important first, except that the loss of a cluster precedes everything else.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum FailureKind {
+pub enum FailureKind {
     /// The API server rejects the removal of an entry that Shoots use.
     RemovedInUse(EntryName),
     Rejected,
@@ -68,7 +69,7 @@ impl FailureKind {
 
 /// What a failure concerns. There is no default, because every failure has a cause.
 #[derive(Clone, Debug)]
-pub(crate) struct FailureScope {
+pub struct FailureScope {
     /// The kind and name of each object with an error.
     pub objects: BTreeSet<(String, String)>,
     pub hazards: HazardTotals,
@@ -89,12 +90,12 @@ pub(crate) struct FailureScope {
 
 impl FailureScope {
     /// The date after which the first Shoot is harmed, unless that is imminent.
-    pub(crate) fn first_date(&self) -> Option<Time> {
+    pub fn first_date(&self) -> Option<Time> {
         *self.dates.first_key_value()?.0
     }
 
     /// Whether some Shoots are harmed only after a later date than the first one.
-    pub(crate) fn has_later_shoots(&self) -> bool {
+    pub fn has_later_shoots(&self) -> bool {
         let mut dates = self.dates.values();
         dates.next().is_some_and(|first| dates.any(|later| !later.is_subset(first)))
     }
@@ -145,7 +146,7 @@ impl FailureScope {
 }
 
 impl Failures {
-    pub(crate) fn new<'a>(
+    pub fn new<'a>(
         assessment: &Assessment<'a>,
         sources: &Sources,
         describe_cause: DescribeCause<'a>,
@@ -208,7 +209,7 @@ impl Failures {
     }
 
     /// Adds the failures of another landscape.
-    pub(crate) fn merge(&mut self, other: Self) {
+    pub fn merge(&mut self, other: Self) {
         for (consequences, added) in [
             (&mut self.failing, other.failing),
             (&mut self.accepted, other.accepted),
@@ -221,19 +222,19 @@ impl Failures {
         }
     }
 
-    pub(crate) fn most_important(&self) -> Option<(&FailureKind, &FailureScope)> {
+    pub fn most_important(&self) -> Option<(&FailureKind, &FailureScope)> {
         find_earliest(&self.failing)
     }
 
-    pub(crate) fn most_important_accepted(&self) -> Option<(&FailureKind, &FailureScope)> {
+    pub fn most_important_accepted(&self) -> Option<(&FailureKind, &FailureScope)> {
         find_earliest(&self.accepted)
     }
 
-    pub(crate) fn most_important_open(&self) -> Option<(&FailureKind, &FailureScope)> {
+    pub fn most_important_open(&self) -> Option<(&FailureKind, &FailureScope)> {
         find_earliest(&self.open)
     }
 
-    pub(crate) fn most_important_potential(&self) -> Option<(&FailureKind, &FailureScope)> {
+    pub fn most_important_potential(&self) -> Option<(&FailureKind, &FailureScope)> {
         find_earliest(&self.potential)
     }
 }

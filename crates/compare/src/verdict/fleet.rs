@@ -1,11 +1,12 @@
 //! Applies the policy to the expiration dates of a profile whose Shoots were read only in part.
 
+use cpcap_analysis::landscape::fleet::describe_partial_fleet;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+
 use super::{LandscapePolicy, RiskDecision};
-use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::compare::impact::find_expiration_risk;
-use crate::compare::plan::Comparison;
+use crate::impact::find_expiration_risk;
+use crate::plan::Comparison;
 
 /// Whether `note` is about a profile change that would fail if an unseen Shoot were affected.
 pub(super) fn depends_on_unseen_shoots(

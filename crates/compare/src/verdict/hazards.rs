@@ -3,22 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::{Finding, Subject};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::source::{Place, Sources};
+use cpcap_linter::rules::shoot::hazards::find_hazard_kind;
+use cpcap_linter::rules::shoot::unbootable_pool;
+
 use super::protection::{Protection, ShootName};
 use super::{Assessment, Category, Coverage, DeniedKind, ItemContent, RiskDecision, unite_pools};
-use crate::analysis::messages::group_by_key;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::{Finding, Subject};
-use crate::base::message::Message;
-use crate::base::model::object::qualified_name;
-use crate::base::source::{Place, Sources};
-use crate::compare::impact::AffectedPool;
-use crate::compare::plan::{ChangedObject, Harm, ShootHazards, read_purpose};
-use crate::linter::rules::shoot::hazards::find_hazard_kind;
-use crate::linter::rules::shoot::unbootable_pool;
+use crate::impact::AffectedPool;
+use crate::plan::{ChangedObject, Harm, ShootHazards, read_purpose};
 
 /// The Shoots that suffer each harm, as `namespace/name`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct HazardTotals(pub BTreeMap<Harm, BTreeSet<String>>);
+pub struct HazardTotals(pub BTreeMap<Harm, BTreeSet<String>>);
 
 impl HazardTotals {
     fn add(&mut self, harm: &Harm, shoot: String) {
@@ -33,7 +34,7 @@ impl HazardTotals {
 }
 
 /// The same harm, with the same decision, in one or more Shoots.
-pub(crate) struct AssessedHazard<'a> {
+pub struct AssessedHazard<'a> {
     pub harm: Harm,
     /// `None` if it needs no approval.
     pub risk: Option<(RiskKind, RiskDecision<'a>)>,
@@ -49,7 +50,7 @@ pub(crate) struct AssessedHazard<'a> {
 }
 
 impl AssessedHazard<'_> {
-    pub(crate) fn totals(&self) -> HazardTotals {
+    pub fn totals(&self) -> HazardTotals {
         let mut totals = HazardTotals::default();
         for pool in &self.pools {
             totals.add(&self.harm, qualified_name(pool.namespace, pool.shoot));
@@ -105,7 +106,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Adds the hazards that the new lint `warnings` report.
-    pub(crate) fn add_harmful_settings(&mut self, warnings: &[Finding], sources: &Sources) {
+    pub fn add_harmful_settings(&mut self, warnings: &[Finding], sources: &Sources) {
         let objects = self.comparison.objects.iter().filter(|object| object.is_shoot());
         let shoots = group_by_key(objects.map(|shoot| (shoot.item.object.qualified(), shoot)));
         let shoots: HashMap<_, _> = shoots.into_iter().collect();

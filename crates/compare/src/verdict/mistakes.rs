@@ -1,17 +1,18 @@
 //! Likely mistakes that the API server accepts, and that no forecast shows.
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::diagnostic::{DiagnosticKind, MistakeKind};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::source::Sources;
+use cpcap_linter::rules::find_diagnostic_kind;
+use cpcap_linter::rules::provider::misnamed_artifact;
+use cpcap_linter::rules::selection::omitted_capability;
+
 use super::{Assessment, Category, GapSubject, ItemContent, RiskDecision};
-use crate::base::config::risk::RiskKind;
-use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::Sources;
-use crate::linter::rules::find_diagnostic_kind;
-use crate::linter::rules::provider::misnamed_artifact;
-use crate::linter::rules::selection::omitted_capability;
 
 /// Something that rules out a green verdict, although nothing rejects it.
 #[derive(Clone, Debug)]
-pub(crate) struct LikelyMistake {
+pub struct LikelyMistake {
     pub kind: MistakeKind,
     /// A clause for the first line of the report. It names its subject.
     pub summary: String,
@@ -23,7 +24,7 @@ pub(crate) struct LikelyMistake {
 
 impl LikelyMistake {
     /// Returns the mistake that a new finding stands for, if its rule declares one.
-    pub(crate) fn from_finding(finding: &Finding, sources: &Sources) -> Option<Self> {
+    pub fn from_finding(finding: &Finding, sources: &Sources) -> Option<Self> {
         let DiagnosticKind::Mistake(kind) = find_diagnostic_kind(finding.rule) else {
             return None;
         };
@@ -40,12 +41,12 @@ impl LikelyMistake {
 }
 
 /// A version that becomes supported before it is in the previous stage of the promotion order.
-pub(crate) struct SkippedStage {
+pub struct SkippedStage {
     pub finding: Finding,
 }
 
 impl Assessment<'_> {
-    pub(crate) fn add_skipped_stage(&mut self, stage: SkippedStage) {
+    pub fn add_skipped_stage(&mut self, stage: SkippedStage) {
         let decision = self.policy.decide_for_landscape(RiskKind::StageSkipped);
         let category = match decision {
             RiskDecision::Unaccepted => Category::Risk,

@@ -29,43 +29,46 @@ mod unseen_harm;
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, FindingCause};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_linter::rules::{self, Rule};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, FindingCause};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources};
-use crate::compare::impact::{Impact, ImpactKind, ReleaseImpact};
-use crate::compare::plan::{
+use crate::impact::{Impact, ImpactKind, ReleaseImpact};
+use crate::plan::{
     ChangeState, ChangedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
     OpenQuestion, OpenReason,
 };
-use crate::linter::rules::{self, Rule};
 
-pub(crate) use causes::{CauseId, RiskEffect};
-pub(crate) use consequences::FindingId;
-pub(crate) use coverage::{CompleteCoverage, Coverage, GapSubject, RecordedGap, name_subject};
-pub(crate) use edit_keys::{EditKey, is_general_default};
-pub(crate) use failures::{FailureKind, FailureScope, Failures};
-pub(crate) use hazards::{AssessedHazard, HazardTotals};
-pub(crate) use mistakes::{LikelyMistake, SkippedStage};
-pub(crate) use nodes::AssessedNodeRisk;
-pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
-pub(crate) use profile_edits::{EditScope, EditedProfiles, ProfileEdit};
-pub(crate) use releases::ReleaseScope;
-pub(crate) use risks::{AssessedRisk, unite_pools};
-pub(crate) use server_verdict::ChangeVerdict;
-pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
-pub(crate) use statements::Statement;
-pub(crate) use summary::{Summary, Verdict};
-pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
+pub use causes::{CauseId, RiskEffect};
+pub use consequences::FindingId;
+pub(crate) use coverage::{CompleteCoverage, Coverage};
+pub use coverage::{GapSubject, RecordedGap, name_subject};
+pub use edit_keys::{EditKey, is_general_default};
+pub use failures::{FailureKind, FailureScope, Failures};
+pub use hazards::AssessedHazard;
+pub(crate) use hazards::HazardTotals;
+pub use mistakes::{LikelyMistake, SkippedStage};
+pub use nodes::AssessedNodeRisk;
+pub use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+pub use profile_edits::{EditScope, EditedProfiles, ProfileEdit};
+pub use releases::ReleaseScope;
+pub use risks::{AssessedRisk, unite_pools};
+pub use server_verdict::ChangeVerdict;
+pub(crate) use shoot_edits::ShootEdits;
+pub use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit};
+pub use statements::Statement;
+pub use summary::{Summary, Verdict};
+pub use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
 /// What a finding means for the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "FindingCategory")]
-pub(crate) enum Category {
+pub enum Category {
     /// The API server would reject the change, or the change adds an error.
     Error,
     /// The change harms an existing Shoot.
@@ -108,7 +111,7 @@ pub(crate) enum Category {
 }
 
 /// The assessment of a change to one landscape.
-pub(crate) struct Assessment<'a> {
+pub struct Assessment<'a> {
     pub comparison: &'a Comparison<'a>,
     /// Within a category, the most severe item comes first.
     pub items: Vec<AssessedItem<'a>>,
@@ -129,7 +132,7 @@ pub(crate) struct Assessment<'a> {
 }
 
 /// One thing to report.
-pub(crate) struct AssessedItem<'a> {
+pub struct AssessedItem<'a> {
     pub category: Category,
     /// Whether it makes the command fail.
     pub fails: bool,
@@ -142,7 +145,7 @@ pub(crate) struct AssessedItem<'a> {
 
 impl AssessedItem<'_> {
     /// The section of the report that lists it.
-    pub(crate) fn section(&self) -> Category {
+    pub fn section(&self) -> Category {
         if matches!(self.gap, Some(CoverageGap::NotApplied | CoverageGap::PartlyRemoved)) {
             Category::NotApplied
         } else {
@@ -151,7 +154,7 @@ impl AssessedItem<'_> {
     }
 
     /// Whether it only says that something was not checked.
-    pub(crate) fn is_gap(&self) -> bool {
+    pub fn is_gap(&self) -> bool {
         match &self.content {
             ItemContent::Risk(risk) => {
                 let is_open = risk.decision == RiskDecision::Unaccepted && risk.is_known();
@@ -169,7 +172,7 @@ impl AssessedItem<'_> {
     }
 }
 
-pub(crate) enum ItemContent<'a> {
+pub enum ItemContent<'a> {
     Finding(Box<Finding>),
     Question(&'a OpenQuestion),
     Risk(AssessedRisk<'a>),
@@ -185,7 +188,7 @@ pub(crate) enum ItemContent<'a> {
 }
 
 impl<'a> Assessment<'a> {
-    pub(crate) fn new(
+    pub fn new(
         comparison: &'a Comparison<'a>,
         sources: &Sources,
         policy: LandscapePolicy<'a>,
@@ -272,7 +275,7 @@ impl<'a> Assessment<'a> {
         assessment
     }
 
-    pub(crate) fn add_findings(
+    pub fn add_findings(
         &mut self,
         category: Category,
         findings: impl IntoIterator<Item = Finding>,
@@ -291,7 +294,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns the removal of an entry in use that an error rejects.
-    pub(crate) fn rejected_removal(&self, error: &Finding) -> Option<&'a Impact<'a>> {
+    pub fn rejected_removal(&self, error: &Finding) -> Option<&'a Impact<'a>> {
         let removal = removals::RemovalId::of_error(error)?;
         self.rejected_removals.get(&removal).copied()
     }
@@ -379,7 +382,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Removes the findings that do not fail the command, and that another item repeats.
-    pub(crate) fn remove_notes(&mut self, is_repeated: impl Fn(&Finding) -> bool) {
+    pub fn remove_notes(&mut self, is_repeated: impl Fn(&Finding) -> bool) {
         self.items.retain(|item| {
             item.fails || !matches!(&item.content, ItemContent::Finding(note) if is_repeated(note))
         });

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use super::{Assessment, Category, DeniedKind, ItemContent, RiskDecision};
-use crate::base::config::risk::RiskKind;
-use crate::base::source::Place;
-use crate::compare::impact::{AffectedPool, Risk};
-use crate::compare::plan::{NodeRisk, PlannedRemoval, ShootEvent, ShootPlan};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::source::Place;
 
-pub(crate) struct AssessedNodeRisk<'a> {
+use super::{Assessment, Category, DeniedKind, ItemContent, RiskDecision};
+use crate::impact::{AffectedPool, Risk};
+use crate::plan::{NodeRisk, PlannedRemoval, ShootEvent, ShootPlan};
+
+pub struct AssessedNodeRisk<'a> {
     pub risk: NodeRisk<'a>,
     pub decision: RiskDecision<'a>,
     pub pools: Vec<AffectedPool<'a>>,

@@ -2,19 +2,20 @@
 
 use std::sync::LazyLock;
 
+use cpcap_base::config::file::{AcceptedRisk, CheckPolicy};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::config::shoot_pattern::matches_any;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::time::Time;
+
 use super::Category;
-use crate::base::config::file::{AcceptedRisk, CheckPolicy};
-use crate::base::config::risk::RiskKind;
-use crate::base::config::shoot_pattern::matches_any;
-use crate::base::model::object::qualified_name;
-use crate::base::model::time::Time;
-use crate::compare::impact::{AffectedPool, Impact, ImpactKind, Risk};
+use crate::impact::{AffectedPool, Impact, ImpactKind, Risk};
 
 const SECONDS_PER_DAY: i64 = 86_400;
 
 /// What the policy decides about a risk.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum RiskDecision<'p> {
+pub enum RiskDecision<'p> {
     /// It matches `--deny-impact`, which overrides the policy.
     Denied,
     /// The policy does not accept it.
@@ -31,7 +32,7 @@ pub(crate) enum RiskDecision<'p> {
 
 /// The `check` section of the configuration file, as it applies to one landscape at one time.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct LandscapePolicy<'p> {
+pub struct LandscapePolicy<'p> {
     pub policy: &'p CheckPolicy,
     pub landscape: Option<&'p str>,
     pub now: Time,
@@ -39,7 +40,7 @@ pub(crate) struct LandscapePolicy<'p> {
 
 /// What makes a command fail, besides an error.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum ExitPolicy<'p> {
+pub enum ExitPolicy<'p> {
     /// `check`: every risk that is not accepted, and everything unknown.
     Gate,
     /// `diff`: blocked updates, unusable input, and what its flags deny.
@@ -55,7 +56,7 @@ pub(crate) enum ExitPolicy<'p> {
 
 /// A value of `--deny-impact`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum DeniedKind {
+pub enum DeniedKind {
     Any,
     Impact(ImpactKind),
     Risk(RiskKind),
@@ -63,11 +64,7 @@ pub(crate) enum DeniedKind {
 
 impl<'p> LandscapePolicy<'p> {
     /// Returns the configured policy, or the default one.
-    pub(crate) fn new(
-        policy: Option<&'p CheckPolicy>,
-        landscape: Option<&'p str>,
-        now: Time,
-    ) -> Self {
+    pub fn new(policy: Option<&'p CheckPolicy>, landscape: Option<&'p str>, now: Time) -> Self {
         static DEFAULT: LazyLock<CheckPolicy> = LazyLock::new(CheckPolicy::default);
         Self { policy: policy.unwrap_or(&DEFAULT), landscape, now }
     }
@@ -201,7 +198,7 @@ impl<'p> ExitPolicy<'p> {
 
 impl DeniedKind {
     /// Returns every value, in the order of the help text.
-    pub(crate) fn all() -> impl Iterator<Item = Self> {
+    pub fn all() -> impl Iterator<Item = Self> {
         let risks = RiskKind::ALL.iter().copied();
         // Only `check` compares landscapes and lints.
         let risks = risks.filter(|kind| {
@@ -211,7 +208,7 @@ impl DeniedKind {
         impacts.chain(risks.map(Self::Risk)).chain([Self::Any])
     }
 
-    pub(crate) fn code(self) -> &'static str {
+    pub fn code(self) -> &'static str {
         match self {
             Self::Any => "any",
             Self::Impact(kind) => kind.code(),

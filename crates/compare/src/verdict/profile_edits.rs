@@ -2,24 +2,25 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::messages::image_version;
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+
 use super::{Assessment, Category, GapSubject, ItemContent, name_subject};
-use crate::analysis::messages::image_version;
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::base::grouping::group_by_key;
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{
+use crate::impact::{
     CapabilityEdit, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactEntryKind,
     ImpactKind, Lifecycle, find_unchanged_selection, list_capability_edits,
 };
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, LossOwner};
+use crate::plan::{ChangeState, ChangedObject, FieldEdit, LossOwner};
 
 const PROVIDER_TYPE_FIELDS: &[&str] =
     &["spec.providerConfig.apiVersion", "spec.providerConfig.kind"];
 
 /// The edited profiles of one or more landscapes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct EditedProfiles {
+pub struct EditedProfiles {
     /// Machine types that lose an existing version, or get another build of it. They rule out a green verdict.
     pub moves: BTreeMap<FlavorMove, EditScope>,
     /// The other edits, most important first.
@@ -28,7 +29,7 @@ pub(crate) struct EditedProfiles {
 
 /// What an edit applies to.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct EditScope {
+pub struct EditScope {
     /// Versions, other entries of a profile, objects or fields, depending on the edit.
     pub names: Vec<String>,
     pub machine_types: MachineTypeList,
@@ -36,7 +37,7 @@ pub(crate) struct EditScope {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ProfileEdit {
+pub enum ProfileEdit {
     Object(ChangeState),
     /// Whether the profile uses capabilities afterwards.
     Format(bool),

@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::placeholders::PLACEHOLDER_HELP;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::config::shoot_pattern::{matches_any, select_compared_name};
+use cpcap_base::coverage::{CoverageGap, PLACEHOLDER};
+use cpcap_base::finding::{Finding, Origin, Severity, Subject};
+use cpcap_base::message::Message;
+use cpcap_base::source::Place;
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml::{find_placeholders, replace_placeholders};
+
 use super::{Assessment, Category, ExitPolicy, LandscapePolicy, RiskDecision};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
-use crate::base::config::risk::RiskKind;
-use crate::base::config::shoot_pattern::{matches_any, select_compared_name};
-use crate::base::coverage::{CoverageGap, PLACEHOLDER};
-use crate::base::finding::{Finding, Origin, Severity, Subject};
-use crate::base::message::Message;
-use crate::base::source::Place;
-use crate::base::text::Substitution;
-use crate::base::yaml::{find_placeholders, replace_placeholders};
-use crate::compare::impact::{AffectedPool, Risk};
-use crate::compare::plan::{Diagnostic, ShootEvent, ShootPlan};
+use crate::impact::{AffectedPool, Risk};
+use crate::plan::{Diagnostic, ShootEvent, ShootPlan};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Protection {

@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::base::model::object::qualified_name;
-use crate::compare::impact::{AffectedPool, ReleaseEffect, ReleaseImpact};
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_base::model::object::qualified_name;
+
+use crate::impact::{AffectedPool, ReleaseEffect, ReleaseImpact};
 
 /// The effects of the released versions, most important first.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ReleaseTotals(pub BTreeMap<ReleaseEffect, ReleaseScope>);
+pub struct ReleaseTotals(pub BTreeMap<ReleaseEffect, ReleaseScope>);
 
 /// What an effect reaches.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ReleaseScope {
+pub struct ReleaseScope {
     pub machine_types: MachineTypeList,
     /// The changed capabilities that one of the pools' machine types omits.
     pub omitted_by_machines: BTreeSet<String>,

@@ -2,11 +2,12 @@
 
 use std::collections::HashMap;
 
-use crate::base::finding::Finding;
-use crate::base::source::{Place, Sources};
-use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind};
-use crate::compare::plan::{ChangedObject, Comparison, OpenReason};
-use crate::linter::rules::change::removed_in_use;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{Place, Sources};
+use cpcap_linter::rules::change::removed_in_use;
+
+use crate::impact::{Impact, ImpactEntryKind, ImpactKind};
+use crate::plan::{ChangedObject, Comparison, OpenReason};
 
 /// Identifies the error about a removed entry. Profiles that are rendered from one values file share
 /// locations.

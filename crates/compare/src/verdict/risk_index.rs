@@ -2,10 +2,11 @@
 
 use std::collections::HashMap;
 
-use crate::base::config::risk::RiskKind;
-use crate::base::source::Place;
-use crate::compare::impact::{AffectedPool, ChangeValue, Impact, ImpactKind, ShootRisk};
-use crate::compare::plan::ChangedObject;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::source::Place;
+
+use crate::impact::{AffectedPool, ChangeValue, Impact, ImpactKind, ShootRisk};
+use crate::plan::ChangedObject;
 
 /// A Shoot's risks are reported either with the Shoot or with its profile.
 #[derive(PartialEq, Eq, Hash)]
@@ -22,7 +23,7 @@ impl ShootKey {
 
 /// The reported risks, by Shoot.
 #[derive(Default)]
-pub(crate) struct RiskIndex<'a> {
+pub struct RiskIndex<'a> {
     /// Each risk, with the position of the object that it is reported for.
     risks: Vec<(usize, &'a ShootRisk<'a>)>,
     /// Positions in `risks`, each with a pool name that is empty for the whole Shoot.
@@ -65,7 +66,7 @@ impl<'a> RiskIndex<'a> {
     }
 
     /// Whether a change does something to a pool that no risk states.
-    pub(crate) fn is_routine(
+    pub fn is_routine(
         &self,
         object: &ChangedObject<'_>,
         impact: &Impact<'_>,
@@ -84,7 +85,7 @@ impl<'a> RiskIndex<'a> {
     }
 
     /// The most severe risk that an impact has for one of its pools, preferably on its own date.
-    pub(crate) fn find_harm(
+    pub fn find_harm(
         &self,
         object: &ChangedObject<'_>,
         impact: &Impact<'_>,

@@ -2,25 +2,26 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_linter::rules::namespaced::invalid_overrides::is_invalid_override;
+
 use super::causes::{CauseFinder, CauseId, RiskEffect};
 use super::removals::{RejectedRemovals, RemovalId};
 use super::risk_index::RiskIndex;
 use super::unseen_harm::name_entry;
 use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
-use crate::analysis::messages::group_by_key;
-use crate::base::config::risk::RiskKind;
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place, Sources};
-use crate::compare::impact::{
+use crate::impact::{
     AffectedPool, Impact, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
     UnseenHarm,
 };
-use crate::compare::plan::{ChangeState, ChangedObject, Comparison, OpenQuestion};
-use crate::linter::rules::namespaced::invalid_overrides::is_invalid_override;
+use crate::plan::{ChangeState, ChangedObject, Comparison, OpenQuestion};
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
-pub(crate) struct AssessedRisk<'a> {
+pub struct AssessedRisk<'a> {
     pub object: &'a ChangedObject<'a>,
     pub kind: RiskKind,
     pub decision: RiskDecision<'a>,
@@ -36,24 +37,24 @@ pub(crate) struct AssessedRisk<'a> {
 
 impl AssessedRisk<'_> {
     /// Whether it is a forced upgrade with enough notice, which the timeline states.
-    pub(crate) fn is_scheduled(&self) -> bool {
+    pub fn is_scheduled(&self) -> bool {
         self.decision == RiskDecision::HasNotice && !self.pools.is_empty()
     }
 
     /// Whether it harms Shoots in the input, or any Shoot that uses its entry.
-    pub(crate) fn is_known(&self) -> bool {
+    pub fn is_known(&self) -> bool {
         !self.pools.is_empty()
             || self.effects.iter().any(|effect| effect.risk.unseen == UnseenHarm::Known)
     }
 
     /// Lists the paths by which `check.accept` names its entries, if its Shoots are not in the input.
-    pub(crate) fn list_entry_paths(&self) -> impl Iterator<Item = String> {
+    pub fn list_entry_paths(&self) -> impl Iterator<Item = String> {
         let risks = self.effects.iter().map(|effect| effect.risk);
         risks.filter(|risk| risk.pools.is_empty()).map(|risk| name_entry(self.object, risk))
     }
 
     /// The line of a changed flavor or provider image is more precise than that of its version.
-    pub(crate) fn locate_effect(&self, effect: &RiskEffect<'_>) -> Option<Place> {
+    pub fn locate_effect(&self, effect: &RiskEffect<'_>) -> Option<Place> {
         let change =
             if effect.risk.causing_release().is_some() { None } else { effect.changes.first() };
         let place = change.and_then(|change| change.new).or(effect.risk.place)?;
@@ -363,7 +364,7 @@ fn is_among(impact: &Impact<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
 }
 
 /// Returns each pool once, ordered by name.
-pub(crate) fn unite_pools<'p, 'a: 'p>(
+pub fn unite_pools<'p, 'a: 'p>(
     lists: impl Iterator<Item = &'p [AffectedPool<'a>]>,
 ) -> Vec<AffectedPool<'a>> {
     let mut pools: Vec<_> = lists.flatten().copied().collect();

@@ -3,24 +3,24 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use cpcap_base::finding::Subject;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::{ManifestText, ManifestValue};
+use cpcap_base::source::Place;
+use cpcap_gardener::nodes::{CauseKind, NodeAction, NodeCause, NodeRange};
 use serde_json::Value;
 
 use super::{Assessment, Category, GapSubject, ItemContent, ShootId};
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::Subject;
-use crate::base::model::edit_path::EditPath;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::{ManifestText, ManifestValue};
-use crate::base::source::Place;
-use crate::compare::impact::{AffectedPool, Impact, ImpactEntryKind, ImpactKind, VersionStep};
-use crate::compare::plan::{
+use crate::impact::{AffectedPool, Impact, ImpactEntryKind, ImpactKind, VersionStep};
+use crate::plan::{
     ChangeState, ChangedObject, FieldEdit, NodeTotals, PlannedPool, ShootEvent, ShootPlan,
 };
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause, NodeRange};
 
 /// The edited Shoots of one or more landscapes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ShootEdits {
+pub struct ShootEdits {
     pub added: usize,
     pub changed: usize,
     /// The removed Shoots, as `namespace/name`.
@@ -37,7 +37,7 @@ pub(crate) struct ShootEdits {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct EditedShoot {
+pub struct EditedShoot {
     pub id: ShootId,
     /// Most important first.
     pub edits: Vec<ShootEdit>,
@@ -46,7 +46,7 @@ pub(crate) struct EditedShoot {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum ShootEdit {
+pub enum ShootEdit {
     Added,
     /// `pool` is empty for the control plane.
     Kubernetes {
@@ -76,7 +76,7 @@ pub(crate) enum ShootEdit {
 
 /// An object of another kind that Shoots use, and whose edit is not analyzed.
 #[derive(Clone, Debug)]
-pub(crate) struct EditedNeighbor {
+pub struct EditedNeighbor {
     pub subject: Arc<Subject>,
     /// The subject of its coverage gap.
     pub gap: GapSubject,
@@ -153,7 +153,7 @@ impl ShootEdits {
     }
 
     /// Whether a Shoot manifest is added, changed or removed.
-    pub(crate) fn has_manifests(&self) -> bool {
+    pub fn has_manifests(&self) -> bool {
         self.added + self.changed + self.removed.len() > 0
     }
 

@@ -5,7 +5,7 @@ use super::{Category, Summary, TimelineEvent};
 
 /// A kind of thing that was found or not checked. Every finding precedes every gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Statement {
+pub enum Statement {
     Hazards,
     RemovedShoots,
     /// An existing error blocks the deployment.
@@ -30,14 +30,14 @@ pub(crate) enum Statement {
 
 impl Statement {
     /// Whether it gives `!` rather than `?`.
-    pub(crate) fn is_finding(self) -> bool {
+    pub fn is_finding(self) -> bool {
         !matches!(self, Self::UnknownNodes | Self::Gaps)
     }
 }
 
 impl Summary {
     /// Only a change without statements can get `✓`.
-    pub(crate) fn list_statements(&self) -> Vec<Statement> {
+    pub fn list_statements(&self) -> Vec<Statement> {
         let has_gap =
             |is_finding| self.gaps().iter().any(|gap| gap.kind.is_finding() == is_finding);
         let may_disturb = self.timeline.events().into_iter().any(TimelineEvent::is_disturbing);

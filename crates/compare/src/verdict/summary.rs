@@ -2,21 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::source::Place;
+
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, EditedProfiles, ExitPolicy, GapSubject,
     HazardTotals, LikelyMistake, RecordedGap, RiskDecision, ShootEdits, Timeline,
 };
-use crate::base::config::risk::RiskKind;
-use crate::base::coverage::CoverageGap;
-use crate::base::source::Place;
-use crate::compare::changed_files::ChangedFile;
-use crate::compare::plan::{
+use crate::changed_files::ChangedFile;
+use crate::plan::{
     ChangeState, ChangedObject, Comparison, DiagnosticKind, NodeTotals, OpenReason, SideEffect,
 };
 
 /// The overall result, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Verdict {
+pub enum Verdict {
     /// Everything that changed was seen and understood, and no running Shoot is disturbed.
     Passed(CompleteCoverage),
     /// Nothing was found, but part of the change was not seen or understood.
@@ -33,7 +34,7 @@ pub(crate) enum Verdict {
 
 /// What the verdict depends on.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Summary {
+pub struct Summary {
     /// The number of items by category, and by whether they fail the command.
     counts: BTreeMap<(Category, bool), usize>,
     /// `None` until a landscape has been assessed.
@@ -99,18 +100,18 @@ impl Summary {
     }
 
     /// Counts a change to `file`, which configures the check and belongs to no landscape.
-    pub(crate) fn record_policy_change(&mut self, file: &str) {
+    pub fn record_policy_change(&mut self, file: &str) {
         self.record(Category::Policy, false);
         self.record_gap(CoverageGap::ChangedPolicy, GapSubject::File(file.to_owned()));
     }
 
     /// Records that the command could not run.
-    pub(crate) fn record_abort(&mut self) {
+    pub fn record_abort(&mut self) {
         self.is_unusable = true;
     }
 
     /// Rules out a green verdict, without failing the command.
-    pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: GapSubject) {
+    pub fn record_gap(&mut self, kind: CoverageGap, subject: GapSubject) {
         if let Some(coverage) = &mut self.coverage {
             coverage.extend([RecordedGap {
                 kind,
@@ -122,18 +123,18 @@ impl Summary {
         }
     }
 
-    pub(crate) fn record_changed_files(&mut self, files: &[ChangedFile]) {
+    pub fn record_changed_files(&mut self, files: &[ChangedFile]) {
         if let Some(coverage) = &mut self.coverage {
             coverage.add_changed_files(files);
         }
     }
 
     /// What was not checked, most important first.
-    pub(crate) fn gaps(&self) -> &[RecordedGap] {
+    pub fn gaps(&self) -> &[RecordedGap] {
         self.coverage.as_ref().map_or(&[], Coverage::gaps)
     }
 
-    pub(crate) fn complete_coverage(&self) -> Option<CompleteCoverage> {
+    pub fn complete_coverage(&self) -> Option<CompleteCoverage> {
         self.coverage.as_ref()?.complete()
     }
 
@@ -159,7 +160,7 @@ impl Summary {
     }
 
     /// Adds the summary of another landscape.
-    pub(crate) fn merge(&mut self, other: &Self, landscape: Option<&str>) {
+    pub fn merge(&mut self, other: &Self, landscape: Option<&str>) {
         for (key, count) in &other.counts {
             *self.counts.entry(*key).or_default() += count;
         }
@@ -193,16 +194,16 @@ impl Summary {
         self.unlisted_findings += other.unlisted_findings;
     }
 
-    pub(crate) fn count(&self, category: Category) -> usize {
+    pub fn count(&self, category: Category) -> usize {
         self.failing(category) + self.counts.get(&(category, false)).unwrap_or(&0)
     }
 
     /// The number of items in a category that fail the command.
-    pub(crate) fn failing(&self, category: Category) -> usize {
+    pub fn failing(&self, category: Category) -> usize {
         self.counts.get(&(category, true)).copied().unwrap_or(0)
     }
 
-    pub(crate) fn verdict(&self) -> Verdict {
+    pub fn verdict(&self) -> Verdict {
         if self.failing(Category::Error) > 0 || self.rejects_blocked && self.blocked_shoots > 0 {
             Verdict::Rejected
         } else if self.failing(Category::Risk) + self.failing(Category::Denied) > 0 {
@@ -219,7 +220,7 @@ impl Summary {
         }
     }
 
-    pub(crate) fn exit_code(&self) -> u8 {
+    pub fn exit_code(&self) -> u8 {
         match self.verdict() {
             _ if self.is_unusable => 2,
             Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky => 0,

@@ -4,21 +4,22 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::releases::ReleaseTotals;
-use crate::analysis::forecast::FlavorChange;
-use crate::base::model::object::qualified_name;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
-use crate::compare::impact::{AffectedPool, ReleaseEffect, ReleaseEffectKind, ShootUpdate};
-use crate::compare::plan::{DeletionOutcome, NodePlan, ShootEvent, ShootPlan};
-use crate::gardener::nodes::{
+use cpcap_analysis::forecast::FlavorChange;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Place;
+use cpcap_gardener::nodes::{
     CauseKind, HibernationKind, NodeAction, NodeCause, NodeRange, NodeTiming, PoolChange,
 };
 
+use super::releases::ReleaseTotals;
+use crate::impact::{AffectedPool, ReleaseEffect, ReleaseEffectKind, ShootUpdate};
+use crate::plan::{DeletionOutcome, NodePlan, ShootEvent, ShootPlan};
+
 /// The events of one or more landscapes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Timeline {
+pub struct Timeline {
     events: BTreeMap<(EventTime, EventKind), EventScope>,
     /// What sets the updates apart from routine ones, except for the risks to known pools.
     pub releases: ReleaseTotals,
@@ -26,7 +27,7 @@ pub(crate) struct Timeline {
 
 /// When something happens, earliest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum EventTime {
+pub enum EventTime {
     Planned(NodeTiming),
     /// Repeatedly, by a hibernation schedule. Holds the first time if that is known.
     Scheduled(Option<Time>),
@@ -37,12 +38,12 @@ pub(crate) enum EventTime {
 }
 
 impl EventTime {
-    pub(crate) const NEXT_WINDOW: Self = Self::Planned(NodeTiming::MaintenanceWindow);
+    pub const NEXT_WINDOW: Self = Self::Planned(NodeTiming::MaintenanceWindow);
 }
 
 /// What happens, most disruptive first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum EventKind {
+pub enum EventKind {
     DeleteShoot,
     Hibernate,
     RemoveNodes,
@@ -56,7 +57,7 @@ pub(crate) enum EventKind {
 
 /// An update by maintenance.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct VersionUpdate {
+pub struct VersionUpdate {
     /// Empty for Kubernetes.
     pub image: String,
     pub to: String,
@@ -66,7 +67,7 @@ pub(crate) struct VersionUpdate {
 
 /// The Shoots that an event reaches.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct EventScope {
+pub struct EventScope {
     /// The versions that an update starts from.
     pub from: BTreeSet<String>,
     pub shoots: BTreeMap<ShootId, ShootNodes>,
@@ -76,7 +77,7 @@ pub(crate) struct EventScope {
 
 /// Identifies a Shoot across landscapes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ShootId {
+pub struct ShootId {
     pub landscape: Option<String>,
     /// `namespace/name`
     pub name: String,
@@ -86,7 +87,7 @@ pub(crate) struct ShootId {
 
 /// The nodes of one Shoot that an event drains.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct ShootNodes {
+pub struct ShootNodes {
     /// The nodes that are replaced or removed.
     pub replaced: NodeRange,
     pub updated_in_place: NodeRange,
@@ -94,7 +95,7 @@ pub(crate) struct ShootNodes {
 
 /// One row of the timeline.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TimelineEvent<'t> {
+pub struct TimelineEvent<'t> {
     pub time: EventTime,
     pub kind: &'t EventKind,
     pub scope: &'t EventScope,
@@ -121,7 +122,7 @@ impl ShootNodes {
 
     /// The total of the updates in one window, which drains a pool once for both its Kubernetes
     /// version and its image.
-    pub(crate) fn drained_by(events: &[TimelineEvent<'_>]) -> Self {
+    pub fn drained_by(events: &[TimelineEvent<'_>]) -> Self {
         let mut shoots: BTreeMap<&ShootId, (Self, Self)> = BTreeMap::new();
         for event in events {
             let is_image = event.update().is_some_and(|update| !update.image.is_empty());
@@ -144,13 +145,13 @@ impl ShootNodes {
         self.updated_in_place += other.updated_in_place;
     }
 
-    pub(crate) fn is_drained(self) -> bool {
+    pub fn is_drained(self) -> bool {
         self.replaced.maximum > 0 || self.updated_in_place.maximum > 0
     }
 }
 
 impl TimelineEvent<'_> {
-    pub(crate) fn update(&self) -> Option<&VersionUpdate> {
+    pub fn update(&self) -> Option<&VersionUpdate> {
         match self.kind {
             EventKind::Update(update) => Some(update),
             _ => None,
@@ -158,7 +159,7 @@ impl TimelineEvent<'_> {
     }
 
     /// The sum over all Shoots.
-    pub(crate) fn nodes(self) -> ShootNodes {
+    pub fn nodes(self) -> ShootNodes {
         let mut total = ShootNodes::default();
         for nodes in self.scope.shoots.values() {
             total.add_all(*nodes);
@@ -168,7 +169,7 @@ impl TimelineEvent<'_> {
 
     /// Workloads keep running while kubelet restarts, and an automatic update is what the Shoot's
     /// owner asked for.
-    pub(crate) fn is_disturbing(self) -> bool {
+    pub fn is_disturbing(self) -> bool {
         match self.kind {
             EventKind::RestartKubelet => false,
             EventKind::Update(update) => update.is_forced || self.nodes().is_drained(),
@@ -240,7 +241,7 @@ impl Timeline {
     }
 
     /// Ordered by time, and then by the number of Shoots.
-    pub(crate) fn events(&self) -> Vec<TimelineEvent<'_>> {
+    pub fn events(&self) -> Vec<TimelineEvent<'_>> {
         let mut events: Vec<_> = self
             .events
             .iter()
@@ -251,7 +252,7 @@ impl Timeline {
     }
 
     /// Whether an update starts from a version. `image` is empty for Kubernetes.
-    pub(crate) fn updates_from(&self, image: &str, version: &str) -> bool {
+    pub fn updates_from(&self, image: &str, version: &str) -> bool {
         self.events.iter().any(|((_, kind), scope)| {
             matches!(kind, EventKind::Update(update) if update.image == image)
                 && scope.from.contains(version)
@@ -265,7 +266,7 @@ impl Timeline {
     }
 
     /// Whether maintenance drains nodes or forces an upgrade.
-    pub(crate) fn has_disturbing_update(&self) -> bool {
+    pub fn has_disturbing_update(&self) -> bool {
         self.events().into_iter().any(|event| event.update().is_some() && event.is_disturbing())
     }
 }

@@ -2,10 +2,11 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::SubjectId;
+
 use super::{LandscapePolicy, RiskDecision};
-use crate::base::finding::SubjectId;
-use crate::compare::impact::{ImpactEntryKind, ShootRisk, UnseenHarm};
-use crate::compare::plan::{ChangedObject, Comparison};
+use crate::impact::{ImpactEntryKind, ShootRisk, UnseenHarm};
+use crate::plan::{ChangedObject, Comparison};
 
 impl<'p> LandscapePolicy<'p> {
     /// Decides on a risk of `profile` that has no pools.

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::source_map::find_identity;
-use crate::base::pairing::{PairedMember, Pairing, number_repeats, pair_by_key};
-use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
-use crate::edit::layout::SourceLayout;
+use cpcap_analysis::source_map::find_identity;
+use cpcap_base::pairing::{PairedMember, Pairing, number_repeats, pair_by_key};
+use cpcap_base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
+
+use crate::layout::SourceLayout;
 
 /// The name of a list item, and the number of earlier items with the same name.
 pub(super) type Identity<'t> = (&'t str, usize);

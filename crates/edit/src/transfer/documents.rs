@@ -1,10 +1,11 @@
 //! Parses the source files of an edit, including the YAML in their strings.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::{FileId, Place, Span};
+use cpcap_base::yaml::{self, Location, NodeId, Tree, YamlDocument};
+
 use super::SourceEdit;
-use crate::base::finding::Edit;
-use crate::base::source::{FileId, Place, Span};
-use crate::base::yaml::{self, Location, NodeId, Tree, YamlDocument};
-use crate::edit::layout::SourceLayout;
+use crate::layout::SourceLayout;
 
 /// A document of a source file, or of a block scalar in it, such as an inline Kustomize patch.
 pub(super) struct SourceDocument<'t> {

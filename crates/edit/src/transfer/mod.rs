@@ -16,19 +16,20 @@ mod values;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use cpcap_base::finding::Edit;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::limit::Limit;
+use cpcap_base::source::{FileId, Source, Sources, Span};
+use cpcap_base::yaml::{self, NodeId};
+
 use super::patch::{apply_edits, spans_conflict};
 use super::restored_comments::{KeptComments, restore_comments};
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::Edit;
-use crate::base::limit::Limit;
-use crate::base::source::{FileId, Source, Sources, Span};
-use crate::base::yaml::{self, NodeId};
 
 use changes::{Change, ManifestPair, Operation, list_paths};
 use documents::SourceDocument;
 use origins::{MaskedFile, OriginFinder};
-pub(crate) use templates::is_template;
-pub(crate) use values::{ValueOrigin, replaced_paths};
+pub use templates::is_template;
+pub use values::{ValueOrigin, replaced_paths};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
 const MAX_ATTEMPTS: usize = 12;
@@ -38,12 +39,12 @@ const MAX_ROUNDS: usize = 100;
 const MAX_SEPARATED: usize = 4;
 
 /// The new contents of edited files.
-pub(crate) type FileTexts = BTreeMap<FileId, String>;
-pub(crate) type SourceEdit = (FileId, Edit);
+pub type FileTexts = BTreeMap<FileId, String>;
+pub type SourceEdit = (FileId, Edit);
 
 /// A change that no source file could be made to produce.
 #[derive(Debug)]
-pub(crate) struct UnresolvedChange {
+pub struct UnresolvedChange {
     /// The changed field or list item, such as `spec.kubernetes.versions[1.34.3]`.
     pub path: String,
     /// Its most likely origin, as a file and a line of the unedited text.
@@ -53,7 +54,7 @@ pub(crate) struct UnresolvedChange {
 
 /// Why no edit of the source files has the intended effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TransferObstacle {
+pub enum TransferObstacle {
     /// The template does not write the field.
     MissingFromTemplate,
     /// The template writes the field, but not from a value of that name.
@@ -64,14 +65,14 @@ pub(crate) enum TransferObstacle {
 }
 
 impl TransferObstacle {
-    pub(crate) fn is_in_template(self) -> bool {
+    pub fn is_in_template(self) -> bool {
         matches!(self, Self::MissingFromTemplate | Self::WrittenByTemplate)
     }
 }
 
 /// An object to edit through its source files.
 #[derive(Clone, Copy)]
-pub(crate) struct Transfer<'a> {
+pub struct Transfer<'a> {
     pub sources: &'a Sources,
     /// The files that the object is rendered from.
     pub inputs: &'a [FileId],
@@ -88,7 +89,7 @@ impl Transfer<'_> {
     /// Extends `texts` until the object is rendered as intended. `rendered` is the result of the
     /// initial `texts`, and `render` returns the result of others unless they fail to render. An
     /// error has one change for each section that cannot be edited.
-    pub(crate) fn run(
+    pub fn run(
         self,
         texts: &mut FileTexts,
         mut rendered: String,
@@ -264,7 +265,7 @@ impl Transfer<'_> {
 }
 
 /// Returns `texts` with all `edits`, unless they conflict.
-pub(crate) fn apply_source_edits(
+pub fn apply_source_edits(
     sources: &Sources,
     texts: &FileTexts,
     edits: Vec<SourceEdit>,
@@ -278,7 +279,7 @@ pub(crate) fn apply_source_edits(
 }
 
 /// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
-pub(crate) fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
+pub fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
     let mut on_disk: HashMap<&str, FileId> = HashMap::new();
     for (file, source) in sources.iter().filter(|(_, source)| source.rendered_from().is_none()) {
         on_disk.entry(source.path()).or_insert(file);
@@ -301,17 +302,17 @@ fn edits_overlap(left: Span, right: Span) -> bool {
 }
 
 /// Returns the fields in which two manifests differ.
-pub(crate) fn changed_paths(current: &str, intended: &str) -> Vec<String> {
+pub fn changed_paths(current: &str, intended: &str) -> Vec<String> {
     list_paths(current, intended, |_| true)
 }
 
 /// Returns the new names of the fields that `intended` has only renamed.
-pub(crate) fn renamed_paths(current: &str, intended: &str) -> Vec<String> {
+pub fn renamed_paths(current: &str, intended: &str) -> Vec<String> {
     list_paths(current, intended, |change| matches!(change.operation, Operation::Rename { .. }))
 }
 
 /// Returns the first field in which two manifests differ. The order of versions and flavors does
 /// not count, because a chart may sort them, and a promoted version keeps its own order.
-pub(crate) fn first_difference(current: &str, intended: &str) -> Option<String> {
+pub fn first_difference(current: &str, intended: &str) -> Option<String> {
     changed_paths(current, intended).into_iter().next()
 }

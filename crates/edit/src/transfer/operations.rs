@@ -1,13 +1,14 @@
 //! Finds the operations of JSON patches that add a list item, or that depend on its position.
 
+use cpcap_analysis::embedded::string_field;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::{NodeId, Tree};
+
 use super::changes::{Change, Operation, Step, identify_items, identity_node};
 use super::documents::SourceDocument;
 use super::origins::Origin;
-use crate::analysis::embedded::string_field;
-use crate::base::finding::Edit;
-use crate::base::model::path::FieldPath;
-use crate::base::source::FileId;
-use crate::base::yaml::{NodeId, Tree};
 
 /// Lists the edits that remove an operation which adds the item that `change` deletes.
 pub(super) fn list_removals(

@@ -5,12 +5,13 @@ use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
+use cpcap_analysis::source_map::{EditedInputs, Guess, RenderedValue};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::{Location, NodeId, Tree};
+
 use super::changes::{Change, Operation, Step, identity_node, index_members};
 use super::documents::SourceDocument;
-use crate::analysis::source_map::{EditedInputs, Guess, RenderedValue};
-use crate::base::sort::StableSort as _;
-use crate::base::source::FileId;
-use crate::base::yaml::{Location, NodeId, Tree};
 
 /// How many origins of a collection are kept for finding those of its members.
 const MAX_ORIGINS: usize = 32;

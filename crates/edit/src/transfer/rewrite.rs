@@ -1,16 +1,17 @@
 //! Makes a change in a source collection, in the style of that file.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree, TreeStep};
+
 use super::changes::{
     Change, Identity, Operation, Step, identify_items, identity_node, index_members,
 };
 use super::documents::SourceDocument;
 use super::origins::follow_step;
-use crate::base::finding::Edit;
-use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
-use crate::edit::copies::ItemCopy;
-use crate::edit::fragment::{Fragment, FragmentEntry, FragmentItem};
-use crate::edit::layout::SourceLayout;
-use crate::edit::scalar::quote_like;
+use crate::copies::ItemCopy;
+use crate::fragment::{Fragment, FragmentEntry, FragmentItem};
+use crate::layout::SourceLayout;
+use crate::scalar::quote_like;
 
 /// Returns the edit that makes `change` in the collection `origin`, if it has a suitable shape.
 pub(super) fn build_edit(

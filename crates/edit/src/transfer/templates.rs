@@ -1,12 +1,13 @@
 //! Finds the template that has to pass a field on. This only words an error: rendering has already shown
 //! that no edit of the values has the intended effect.
 
+use cpcap_analysis::embedded::string_field;
+use cpcap_base::source::{FileId, Source, Span};
+
 use super::changes::{Change, Operation, Step};
 use super::{Transfer, TransferObstacle, UnresolvedChange};
-use crate::analysis::embedded::string_field;
-use crate::base::source::{FileId, Source, Span};
 
-pub(crate) fn is_template(source: &Source) -> bool {
+pub fn is_template(source: &Source) -> bool {
     source.path().rsplit(['/', '\\']).any(|part| part == "templates")
         && source.text().contains("{{")
 }

@@ -1,19 +1,20 @@
 //! Finds the source of a single rendered string by its value, whatever its key is there.
 
-use crate::analysis::embedded::string_field;
-use crate::base::finding::Edit;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::{NodeId, Tree};
-use crate::edit::fragment::{Fragment, FragmentEntry};
-use crate::edit::scalar::quote_like;
-use crate::edit::transfer::changes::{Change, ManifestPair, Operation, list_paths};
-use crate::edit::transfer::documents::SourceDocument;
-use crate::edit::transfer::origins::{Origin, OriginFinder};
-use crate::edit::transfer::{FileTexts, SourceEdit, Transfer};
+use cpcap_analysis::embedded::string_field;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::{NodeId, Tree};
+
+use crate::fragment::{Fragment, FragmentEntry};
+use crate::scalar::quote_like;
+use crate::transfer::changes::{Change, ManifestPair, Operation, list_paths};
+use crate::transfer::documents::SourceDocument;
+use crate::transfer::origins::{Origin, OriginFinder};
+use crate::transfer::{FileTexts, SourceEdit, Transfer};
 
 /// A string in a source file that a rendered one may come from.
 #[derive(Debug)]
-pub(crate) struct ValueOrigin {
+pub struct ValueOrigin {
     pub line: usize,
     pub replacement: SourceEdit,
     /// Edits of other files that may take precedence, in case other objects need the old value.
@@ -48,13 +49,13 @@ impl<'t> ReplacedValue<'t> {
 }
 
 /// Returns the fields in which two manifests have different strings.
-pub(crate) fn replaced_paths(current: &str, intended: &str) -> Vec<String> {
+pub fn replaced_paths(current: &str, intended: &str) -> Vec<String> {
     list_paths(current, intended, |change| ReplacedValue::from_change(change).is_some())
 }
 
 impl Transfer<'_> {
     /// Lists the possible origins of the string at `path` in `rendered`, most likely first.
-    pub(crate) fn find_value_origins(
+    pub fn find_value_origins(
         self,
         texts: &FileTexts,
         rendered: &str,

@@ -5,25 +5,25 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml::NodeValue;
 use serde_json::Value as Json;
 
 use super::controller_edits::ControllerEdit;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::duration::Duration;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::quantity::Quantity;
-use crate::base::model::version::Version;
-use crate::base::yaml::NodeValue;
-use crate::gardener::apply::merge::{entries_by_key, is_opaque, keyed_entries, merge_key};
-use crate::gardener::apply::overlay::FieldOverlay;
-use crate::gardener::apply::ownership::{FieldOwners, LAST_APPLIED};
+use crate::apply::merge::{entries_by_key, is_opaque, keyed_entries, merge_key};
+use crate::apply::overlay::FieldOverlay;
+use crate::apply::ownership::{FieldOwners, LAST_APPLIED};
 
 /// The lists of a Shoot to which admission adds entries.
 const EXTENDED_LISTS: [&str; 3] = ["extensions", "resources", "tolerations"];
 
 /// One value in each form of an object.
 #[derive(Clone, Copy)]
-pub(crate) struct ObjectForms<'t> {
+pub struct ObjectForms<'t> {
     pub stored: Cursor<'t>,
     /// The manifest that client-side apply recorded in the stored object.
     pub recorded: Option<Cursor<'t>>,
@@ -35,7 +35,7 @@ pub(crate) struct ObjectForms<'t> {
 
 /// What deploying the base does to an exported object.
 #[derive(Debug, Default)]
-pub(crate) struct PendingEdits {
+pub struct PendingEdits {
     /// The edits to the export.
     pub overlay: FieldOverlay,
     /// Whether a version or a list entry differs. Other values may only have been normalized.
@@ -47,7 +47,7 @@ pub(crate) struct PendingEdits {
 }
 
 /// Compares an exported object with its manifest in the base. The `drifted` fields stay as exported.
-pub(crate) fn find_pending_edits(
+pub fn find_pending_edits(
     object: ObjectForms<'_>,
     is_shoot: bool,
     drifted: &[ControllerEdit],

@@ -1,18 +1,18 @@
 //! Finds the fields in which a server-side apply conflicts with another field manager.
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::NodeValue;
 use serde_json::Value as Json;
 
 use super::merge::is_opaque;
 use super::ownership::{IDENTIFYING_FIELDS, PATCHING_DEPLOYERS};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeValue;
 
 /// Owns the fields of an object that predates `managedFields`. kubectl takes them over.
 pub(super) const FIRST_MANAGER: &str = "before-first-apply";
 
 /// A field that a manifest sets to another value than its owner has.
-pub(crate) struct FieldConflict<'t> {
+pub struct FieldConflict<'t> {
     pub path: FieldPath,
     pub manager: &'t str,
     pub wanted: Cursor<'t>,
@@ -33,17 +33,14 @@ fn is_applier(entry: Cursor<'_>) -> bool {
 }
 
 /// Returns the field manager under which a deployer last applied the object.
-pub(crate) fn find_applier(stored: Cursor<'_>) -> Option<&str> {
+pub fn find_applier(stored: Cursor<'_>) -> Option<&str> {
     let appliers = list_managers(stored).into_iter().filter(|entry| is_applier(*entry));
     let latest = appliers.max_by_key(|entry| entry.field("time").string().value)?;
     latest.field("manager").optional_string().value
 }
 
 /// Compares a manifest with the fields of the stored object that a deployer does not own.
-pub(crate) fn find_conflicts<'t>(
-    stored: Cursor<'t>,
-    manifest: Cursor<'t>,
-) -> Vec<FieldConflict<'t>> {
+pub fn find_conflicts<'t>(stored: Cursor<'t>, manifest: Cursor<'t>) -> Vec<FieldConflict<'t>> {
     let mut conflicts = Vec::new();
     for entry in list_managers(stored) {
         let manager = entry.field("manager").string().value;

@@ -1,13 +1,13 @@
 //! The fields other than versions that Gardener has changed in a Shoot since its manifest was written.
 
+use cpcap_base::config::Deployment;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::normalised;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::shoot::Shoot;
 use serde_json::Value as Json;
 
-use crate::base::config::Deployment;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::normalised;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::shoot::Shoot;
-use crate::gardener::shoot::validation::{BindingSuccessor, plan_cleanup};
+use crate::shoot::validation::{BindingSuccessor, plan_cleanup};
 
 const SECRET_BINDING: &str = "spec.secretBindingName";
 const CREDENTIALS_BINDING: &str = "spec.credentialsBindingName";
@@ -17,32 +17,32 @@ const SEED: &str = "spec.seedName";
 
 /// A field of a manifest, and what the stored Shoot has in its place.
 #[derive(Debug)]
-pub(crate) struct ControllerEdit {
+pub struct ControllerEdit {
     pub path: FieldPath,
     /// The field of the same map that takes its place, with the stored value. `None` if it is removed.
     pub successor: Option<(FieldPath, Json)>,
 }
 
 impl ControllerEdit {
-    pub(crate) fn list_paths(&self) -> impl Iterator<Item = &FieldPath> {
+    pub fn list_paths(&self) -> impl Iterator<Item = &FieldPath> {
         std::iter::once(&self.path).chain(self.successor.iter().map(|(path, _)| path))
     }
 
     /// Whether `object` has the result of the edit. The indexes of its paths are those of `manifest`.
-    pub(crate) fn is_made_in(&self, object: Cursor<'_>, manifest: Cursor<'_>) -> bool {
+    pub fn is_made_in(&self, object: Cursor<'_>, manifest: Cursor<'_>) -> bool {
         let expect = |path| self.successor.as_ref().filter(|(field, _)| field == path);
         self.list_paths().all(|path| {
             read_field(object, manifest, path).as_ref() == expect(path).map(|(_, value)| value)
         })
     }
 
-    pub(crate) fn is_seed(&self) -> bool {
+    pub fn is_seed(&self) -> bool {
         self.path == SEED
     }
 }
 
 /// Compares a manifest with its `stored` Shoot.
-pub(crate) fn list_controller_edits(
+pub fn list_controller_edits(
     manifest: Cursor<'_>,
     stored: Cursor<'_>,
     deployment: &Deployment,

@@ -1,23 +1,23 @@
 //! Records the defaults that the API server persists, so that a later apply retains them.
 
+use cpcap_base::model::canonical::capabilities_to_json;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::yaml::AnnotationStep;
 use serde_json::{Value as Json, json};
 
-use crate::base::model::canonical::capabilities_to_json;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::base::yaml::AnnotationStep;
-use crate::gardener::apply::overlay::FieldOverlay;
-use crate::gardener::effective;
-use crate::gardener::merge::{DroppedVersions, version_list};
-use crate::gardener::shoot::{DefaultedValue, ProfileCatalog, list_defaulted_fields};
+use crate::apply::overlay::FieldOverlay;
+use crate::effective;
+use crate::merge::{DroppedVersions, version_list};
+use crate::shoot::{DefaultedValue, ProfileCatalog, list_defaulted_fields};
 
 /// Records the architectures, flavors and capabilities that are derived for a CloudProfile.
 ///
 /// Its other defaults are constants, so it makes no difference whether they are retained.
 /// `had_capabilities` says whether the previously stored profile had `machineCapabilities`.
-pub(crate) fn add_profile_defaults(
+pub fn add_profile_defaults(
     overlay: &mut FieldOverlay,
     request: &CloudProfile<'_>,
     had_capabilities: bool,
@@ -67,7 +67,7 @@ fn strings_to_json(values: &[Spanned<&str>]) -> Json {
 }
 
 /// Records the inactive versions and empty images that the API server does not store.
-pub(crate) fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &DroppedVersions) {
+pub fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &DroppedVersions) {
     for (image, index) in dropped.positions() {
         overlay.remove(version_list(image).index(index));
     }
@@ -77,7 +77,7 @@ pub(crate) fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &Drop
 }
 
 /// Records the differences between a Shoot as it was sent and as it is stored.
-pub(crate) fn add_shoot_defaults<'a>(
+pub fn add_shoot_defaults<'a>(
     overlay: &mut FieldOverlay,
     request: &Shoot<'a>,
     stored: &Shoot<'a>,

@@ -6,18 +6,19 @@
 
 use std::collections::HashMap;
 
-use crate::base::deployment::ApplyMode;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::source::Span;
-use crate::base::yaml::NodeValue;
-use crate::gardener::apply::overlay::FieldOverlay;
-use crate::gardener::apply::ownership::{FieldOwners, LAST_APPLIED};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeValue;
+
+use crate::apply::overlay::FieldOverlay;
+use crate::apply::ownership::{FieldOwners, LAST_APPLIED};
 
 /// The field that identifies an entry of the list named `list`. Other lists are replaced whole, and
 /// so are the zones of a worker pool, which are strings.
 #[must_use]
-pub(crate) fn merge_key(list: &str) -> Option<&'static str> {
+pub fn merge_key(list: &str) -> Option<&'static str> {
     match list {
         "machineImages" | "machineTypes" | "volumeTypes" | "regions" | "zones" | "workers" => {
             Some("name")
@@ -35,7 +36,7 @@ pub(super) fn is_opaque(field: &str) -> bool {
 /// Returns the fields of the stored `spec` and the annotations that survive when `manifest` is
 /// applied.
 #[must_use]
-pub(crate) fn retained_fields<'t>(
+pub fn retained_fields<'t>(
     stored: Cursor<'t>,
     last_applied: Option<Cursor<'t>>,
     manifest: Cursor<'t>,
@@ -225,7 +226,7 @@ pub(super) fn entries_by_key<'t>(
 
 /// A list entry with the same merge key as an earlier one.
 #[derive(Debug)]
-pub(crate) struct RepeatedKey<'t> {
+pub struct RepeatedKey<'t> {
     /// The path of the later entry.
     pub entry: FieldPath,
     /// The repeated name or version.
@@ -236,7 +237,7 @@ pub(crate) struct RepeatedKey<'t> {
 
 /// Finds the repeated keys in the merged lists of a manifest.
 #[must_use]
-pub(crate) fn repeated_keys(manifest: Cursor<'_>) -> Vec<RepeatedKey<'_>> {
+pub fn repeated_keys(manifest: Cursor<'_>) -> Vec<RepeatedKey<'_>> {
     let mut repeated = Vec::new();
     find_repeated_keys(manifest.field("spec"), &Path::new("spec"), &mut repeated);
     repeated

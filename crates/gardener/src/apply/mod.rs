@@ -2,7 +2,7 @@
 
 mod catch_up;
 mod conflicts;
-pub(crate) mod controller_edits;
+pub mod controller_edits;
 mod defaults;
 mod merge;
 mod overlay;
@@ -12,16 +12,16 @@ mod shared_fields;
 mod size;
 mod versions;
 
-pub(crate) use catch_up::{ObjectForms, PendingEdits, find_pending_edits};
-pub(crate) use conflicts::{FieldConflict, find_applier, find_conflicts};
-pub(crate) use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
-pub(crate) use merge::{RepeatedKey, merge_key, repeated_keys, retained_fields};
-pub(crate) use overlay::FieldOverlay;
-pub(crate) use ownership::{LAST_APPLIED, was_image_deployed};
-pub(crate) use populated::{
+pub use catch_up::{ObjectForms, PendingEdits, find_pending_edits};
+pub use conflicts::{FieldConflict, find_applier, find_conflicts};
+pub use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
+pub use merge::{RepeatedKey, merge_key, repeated_keys, retained_fields};
+pub use overlay::FieldOverlay;
+pub use ownership::{LAST_APPLIED, was_image_deployed};
+pub use populated::{
     POPULATED_FIELDS, PopulatedField, Populator, StoredDependency, assume_stored_values, field_at,
     is_exported,
 };
-pub(crate) use shared_fields::{SharedRemoval, find_shared_removals};
-pub(crate) use size::{defaults_size, managed_fields_size};
-pub(crate) use versions::{ShootVersions, VersionField, has_unresolved_versions};
+pub use shared_fields::{SharedRemoval, find_shared_removals};
+pub use size::{defaults_size, managed_fields_size};
+pub use versions::{ShootVersions, VersionField, has_unresolved_versions};

@@ -2,25 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::yaml::{NodeId, YamlDocument};
 use serde_json::Value as Json;
-
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::yaml::{EditStep, NodeId, YamlDocument};
 
 /// Values that are added to, replaced in or removed from a manifest. List indexes refer to the
 /// manifest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct FieldOverlay(BTreeMap<FieldPath, Option<Json>>);
-
-impl EditStep for PathStep {
-    fn key(&self) -> Option<&str> {
-        self.name()
-    }
-
-    fn index(&self) -> Option<usize> {
-        self.position()
-    }
-}
+pub struct FieldOverlay(BTreeMap<FieldPath, Option<Json>>);
 
 /// Sets each field that has a value, and removes the others.
 impl Extend<(FieldPath, Option<Json>)> for FieldOverlay {
@@ -36,7 +25,7 @@ impl Extend<(FieldPath, Option<Json>)> for FieldOverlay {
 
 impl FieldOverlay {
     /// Sets a scalar, or adds a collection that the manifest does not have.
-    pub(crate) fn set(&mut self, path: FieldPath, value: Json) {
+    pub fn set(&mut self, path: FieldPath, value: Json) {
         match value {
             Json::Object(fields) if !fields.is_empty() => {
                 for (name, value) in fields {
@@ -55,7 +44,7 @@ impl FieldOverlay {
     }
 
     /// Turns `old`, the value at `path`, into `new`.
-    pub(crate) fn replace(&mut self, path: FieldPath, old: &Json, new: Json) {
+    pub fn replace(&mut self, path: FieldPath, old: &Json, new: Json) {
         match (old, new) {
             (old, new) if *old == new => {}
             (Json::Object(old), Json::Object(new)) => {
@@ -81,34 +70,34 @@ impl FieldOverlay {
     }
 
     /// Keeps only the changes whose path `is_kept`.
-    pub(crate) fn retain(&mut self, is_kept: impl Fn(&[PathStep]) -> bool) {
+    pub fn retain(&mut self, is_kept: impl Fn(&[PathStep]) -> bool) {
         self.0.retain(|path, _| is_kept(path.steps()));
     }
 
     /// Removes a field or a list entry.
-    pub(crate) fn remove(&mut self, path: FieldPath) {
+    pub fn remove(&mut self, path: FieldPath) {
         self.0.insert(path, None);
     }
 
     /// Takes back the change at `path`.
-    pub(crate) fn reset(&mut self, path: &FieldPath) {
+    pub fn reset(&mut self, path: &FieldPath) {
         self.0.remove(path);
     }
 
     /// Whether the object equals its manifest.
     #[must_use]
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// The paths of all changed values, in sorted order.
-    pub(crate) fn paths(&self) -> impl Iterator<Item = &FieldPath> {
+    pub fn paths(&self) -> impl Iterator<Item = &FieldPath> {
         self.0.keys()
     }
 
     /// Builds a document whose root is the manifest at `object` with these changes.
     #[must_use]
-    pub(crate) fn apply_to<'s>(
+    pub fn apply_to<'s>(
         &self,
         document: &YamlDocument<'_>,
         text: &'s str,

@@ -1,11 +1,10 @@
 //! Reads from `managedFields` whether the deployer or somebody else wrote a stored field.
 
+use cpcap_base::model::cursor::Cursor;
 use serde_json::Value as Json;
 
-use crate::base::model::cursor::Cursor;
-
 /// The annotation in which client-side apply records the manifest.
-pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// Every complete manifest sets one of these, and a controller that adds entries sets none.
 pub(super) const IDENTIFYING_FIELDS: [&str; 3] = ["f:type", "f:parent", "f:region"];
 /// The deployers that patch an object instead of using server-side apply.
@@ -18,7 +17,7 @@ pub(super) const PATCHING_DEPLOYERS: [&str; 5] = [
 ];
 
 /// Whether a stored Shoot shows that a deployer, and not maintenance, gave a pool its image version.
-pub(crate) fn was_image_deployed(stored: Cursor<'_>, pool: &str, version: &str) -> bool {
+pub fn was_image_deployed(stored: Cursor<'_>, pool: &str, version: &str) -> bool {
     let annotation = stored.field("metadata").field("annotations").field(LAST_APPLIED);
     let applied: Json = serde_json::from_str(*annotation.string()).unwrap_or_default();
     let mut workers = applied["spec"]["provider"]["workers"].as_array().into_iter().flatten();

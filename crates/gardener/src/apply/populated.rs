@@ -1,14 +1,15 @@
 //! The values that Gardener and its webhooks write into a Shoot, and that a manifest cannot show.
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::extensions::{aws, gcp};
-use crate::base::release::{Behavior, GardenerRelease};
-use crate::base::revisions::Revisions;
-use crate::base::source::Span;
-use crate::base::yaml::NodeValue;
-use crate::gardener::apply::overlay::FieldOverlay;
-use crate::gardener::cidr::{USUAL_POD_RANGE, USUAL_SERVICE_RANGE};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::extensions::{aws, gcp};
+use cpcap_base::release::{Behavior, GardenerRelease};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeValue;
+
+use crate::apply::overlay::FieldOverlay;
+use crate::cidr::{USUAL_POD_RANGE, USUAL_SERVICE_RANGE};
 
 const MASK: &str = "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSize";
 const OVERLAY: &str = "spec.networking.providerConfig.overlay";
@@ -16,7 +17,7 @@ const DEFAULT_MAX_PODS: i64 = 110;
 
 /// What fills a field that the manifest omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Populator {
+pub enum Populator {
     /// The scheduler, once.
     Scheduler,
     /// The Seed's `shootDefaults`. Most Seeds have the given range.
@@ -29,12 +30,12 @@ pub(crate) enum Populator {
 
 /// An immutable Shoot field that gets a value even if the manifest omits it.
 #[derive(Debug)]
-pub(crate) struct PopulatedField {
+pub struct PopulatedField {
     pub path: &'static str,
     pub populator: Populator,
 }
 
-pub(crate) static POPULATED_FIELDS: [PopulatedField; 5] = [
+pub static POPULATED_FIELDS: [PopulatedField; 5] = [
     PopulatedField { path: "spec.seedName", populator: Populator::Scheduler },
     PopulatedField {
         path: "spec.networking.pods",
@@ -49,12 +50,12 @@ pub(crate) static POPULATED_FIELDS: [PopulatedField; 5] = [
 ];
 
 impl PopulatedField {
-    pub(crate) fn value_in<'t>(&self, shoot: Cursor<'t>) -> Cursor<'t> {
+    pub fn value_in<'t>(&self, shoot: Cursor<'t>) -> Cursor<'t> {
         field_at(shoot, self.path)
     }
 
     /// Whether `shoot` would get `value` without the field. Only the node mask is certain.
-    pub(crate) fn is_default(
+    pub fn is_default(
         &self,
         shoot: Cursor<'_>,
         value: Cursor<'_>,
@@ -75,10 +76,7 @@ impl PopulatedField {
 
     /// Whether the value that `new` sets differs from any that `old` can have been given. Without
     /// DNS settings, a scheduled Shoot has a default domain, which starts with its name.
-    pub(crate) fn contradicts_default(
-        &self,
-        Revisions { old, new }: Revisions<Cursor<'_>>,
-    ) -> bool {
+    pub fn contradicts_default(&self, Revisions { old, new }: Revisions<Cursor<'_>>) -> bool {
         let name = *field_at(new, "metadata.name").string();
         self.populator == Populator::DefaultDomain
             && !field_at(old, "spec.dns").is_set()
@@ -86,7 +84,7 @@ impl PopulatedField {
     }
 
     /// Whether a field manager has written this field by other means than an apply.
-    pub(crate) fn has_foreign_owner(&self, export: Cursor<'_>) -> bool {
+    pub fn has_foreign_owner(&self, export: Cursor<'_>) -> bool {
         let owners = field_at(export, "metadata.managedFields").list(|entry| {
             let steps = self.path.split('.');
             let owned = steps
@@ -98,7 +96,7 @@ impl PopulatedField {
         owners.contains(&true)
     }
 
-    pub(crate) fn describe_default(&self) -> &'static str {
+    pub fn describe_default(&self) -> &'static str {
         match self.populator {
             Populator::Scheduler => "the Seed that the scheduler chose",
             Populator::SeedRange(_) => "the default range of the Seed",
@@ -109,18 +107,18 @@ impl PopulatedField {
 }
 
 /// Follows a path of field names that are separated by dots.
-pub(crate) fn field_at<'t>(object: Cursor<'t>, path: &str) -> Cursor<'t> {
+pub fn field_at<'t>(object: Cursor<'t>, path: &str) -> Cursor<'t> {
     path.split('.').fold(object, Cursor::field)
 }
 
 /// Whether a Shoot was read from the API server, so that it shows the populated values.
-pub(crate) fn is_exported(shoot: Cursor<'_>) -> bool {
+pub fn is_exported(shoot: Cursor<'_>) -> bool {
     shoot.field("status").has_others(&[]) || field_at(shoot, "metadata.uid").is_set()
 }
 
 /// Why only the live Shoot can tell whether an update is accepted.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum StoredDependency {
+pub enum StoredDependency {
     /// The manifest sets a populated field for the first time.
     AdoptedValue(&'static PopulatedField),
     /// Server-side apply removes `seedName` unless the scheduler owns it too.
@@ -137,7 +135,7 @@ pub(crate) enum StoredDependency {
 /// accepted, and returns the assumptions with their locations in `new`.
 ///
 /// `provider` names the extension whose webhooks run.
-pub(crate) fn assume_stored_values(
+pub fn assume_stored_values(
     stored: &mut FieldOverlay,
     Revisions { old, new }: Revisions<Cursor<'_>>,
     provider: Option<&str>,

@@ -1,17 +1,17 @@
 //! Finds the fields that a server-side apply cannot remove, because another manager owns them too.
 
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::revisions::Revisions;
 use serde_json::Value as Json;
 
 use super::conflicts::{FIRST_MANAGER, find_applier, list_managers};
 use super::merge::{entries_by_key, is_opaque, keyed_entries, merge_key};
 use super::populated::POPULATED_FIELDS;
-use crate::base::deployment::ApplyMode;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::revisions::Revisions;
 
 /// A field or list entry that only the old manifest has, and that stays.
-pub(crate) struct SharedRemoval<'t> {
+pub struct SharedRemoval<'t> {
     /// Where it is once it is added to the new manifest.
     pub path: FieldPath,
     /// The path, with names in place of indexes.
@@ -23,7 +23,7 @@ pub(crate) struct SharedRemoval<'t> {
     pub manager: &'t str,
 }
 
-pub(crate) fn find_shared_removals<'t>(
+pub fn find_shared_removals<'t>(
     stored: Cursor<'t>,
     manifests: Revisions<Cursor<'t>>,
     mode: ApplyMode,

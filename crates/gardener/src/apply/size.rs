@@ -1,12 +1,13 @@
 //! Estimates how much the API server adds to a manifest before it writes the object to etcd.
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
-use crate::gardener::apply::merge::{is_opaque, merge_key};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+
+use crate::apply::merge::{is_opaque, merge_key};
 
 /// The JSON size of a profile's defaults. A NamespacedCloudProfile only gets `usable`.
 #[must_use]
-pub(crate) fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> u64 {
+pub fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> u64 {
     const USABLE: &str = r#","usable":true"#;
     let mut size = 0;
     let mut add =
@@ -32,7 +33,7 @@ pub(crate) fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> 
 
 /// The JSON size of the `managedFields` that server-side apply records for the fields of `object`.
 #[must_use]
-pub(crate) fn managed_fields_size(object: Cursor<'_>) -> u64 {
+pub fn managed_fields_size(object: Cursor<'_>) -> u64 {
     const FIELD: &str = r#""f:":{},"#;
     const ENTRY: &str = r#""k:{\"\":\"\"}":{".":{}},"#;
     let fields = object.map(|name, value| {

@@ -2,13 +2,14 @@
 
 use std::collections::HashMap;
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::FieldPath;
-use crate::gardener::maintenance::Cluster;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::FieldPath;
+
+use crate::maintenance::Cluster;
 
 /// The Kubernetes version of the control plane, or a version of a worker pool.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct VersionField<'t> {
+pub struct VersionField<'t> {
     /// The index and name of the worker pool.
     pub pool: Option<(usize, &'t str)>,
     /// The image name, for an image version.
@@ -20,13 +21,13 @@ pub(crate) struct VersionField<'t> {
 impl<'t> VersionField<'t> {
     /// Whether the version has three parts, so that the API server does not resolve it.
     #[must_use]
-    pub(crate) fn is_complete(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         self.version.split('.').count() == 3
     }
 
     /// Whether the version is a prefix such as `1.33`.
     #[must_use]
-    pub(crate) fn is_partial(&self) -> bool {
+    pub fn is_partial(&self) -> bool {
         !self.version.is_empty() && !self.is_complete()
     }
 
@@ -39,7 +40,7 @@ impl<'t> VersionField<'t> {
 
     /// The path used in validation errors.
     #[must_use]
-    pub(crate) fn path(&self) -> FieldPath {
+    pub fn path(&self) -> FieldPath {
         let owner = match self.pool {
             Some((index, _)) => FieldPath::from("spec.provider.workers").index(index),
             None => FieldPath::from("spec"),
@@ -49,7 +50,7 @@ impl<'t> VersionField<'t> {
 
     /// The path used in server-side apply conflicts, which identifies worker pools by name.
     #[must_use]
-    pub(crate) fn managed_path(&self) -> String {
+    pub fn managed_path(&self) -> String {
         let field = self.relative_path();
         match self.pool {
             Some((_, name)) => format!(".spec.provider.workers[name={name:?}].{field}"),
@@ -59,7 +60,7 @@ impl<'t> VersionField<'t> {
 
     /// Whether the `fieldsV1` of a `managedFields` entry includes this field.
     #[must_use]
-    pub(crate) fn is_listed_in(&self, fields: Cursor<'_>) -> bool {
+    pub fn is_listed_in(&self, fields: Cursor<'_>) -> bool {
         let mut owner = fields.field("f:spec");
         if let Some((_, name)) = self.pool {
             owner = owner
@@ -73,7 +74,7 @@ impl<'t> VersionField<'t> {
 
     /// The value of this field in `cluster`, which describes the same Shoot.
     #[must_use]
-    pub(crate) fn value_in<'c>(&self, cluster: &Cluster<'c>) -> Option<&'c str> {
+    pub fn value_in<'c>(&self, cluster: &Cluster<'c>) -> Option<&'c str> {
         let Some((index, _)) = self.pool else {
             return Some(cluster.kubernetes);
         };
@@ -91,7 +92,7 @@ impl<'t> VersionField<'t> {
 
 /// All version fields of a Shoot.
 #[derive(Debug, Default)]
-pub(crate) struct ShootVersions<'t> {
+pub struct ShootVersions<'t> {
     /// The control plane's version, followed by those of each worker pool.
     pub fields: Vec<VersionField<'t>>,
     index: HashMap<(Option<&'t str>, bool), usize>,
@@ -100,7 +101,7 @@ pub(crate) struct ShootVersions<'t> {
 impl<'t> ShootVersions<'t> {
     /// Reads the version fields, including omitted ones that the API server defaults.
     #[must_use]
-    pub(crate) fn read(shoot: Cursor<'t>) -> Self {
+    pub fn read(shoot: Cursor<'t>) -> Self {
         let fields = read_fields(shoot);
         let index = fields.iter().map(VersionField::key).zip(0..).collect();
         Self { fields, index }
@@ -108,7 +109,7 @@ impl<'t> ShootVersions<'t> {
 
     /// Finds the counterpart of a field from another revision of the Shoot, unless it is omitted.
     #[must_use]
-    pub(crate) fn get(&self, field: &VersionField<'t>) -> Option<&VersionField<'t>> {
+    pub fn get(&self, field: &VersionField<'t>) -> Option<&VersionField<'t>> {
         let field = self.fields.get(*self.index.get(&field.key())?)?;
         (!field.version.is_empty()).then_some(field)
     }
@@ -116,7 +117,7 @@ impl<'t> ShootVersions<'t> {
 
 /// Whether a Shoot manifest omits or abbreviates a version.
 #[must_use]
-pub(crate) fn has_unresolved_versions(shoot: Cursor<'_>) -> bool {
+pub fn has_unresolved_versions(shoot: Cursor<'_>) -> bool {
     !read_fields(shoot).iter().all(VersionField::is_complete)
 }
 

@@ -3,14 +3,15 @@
 
 use std::collections::HashSet;
 
-use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
-use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
+use cpcap_base::model::cloudprofile::{MachineImageVersion, MachineType};
+use cpcap_base::model::cursor::Spanned;
+
+use crate::capability::{ARCHITECTURE, Vocabulary, declared_values};
 
 /// Returns the architecture of a machine type: the `architecture` capability if it has exactly one
 /// value after defaulting, otherwise the legacy field.
 #[must_use]
-pub(crate) fn resolve_for_machine_type<'t>(
+pub fn resolve_for_machine_type<'t>(
     machine_type: &MachineType<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Option<&'t str> {
@@ -24,7 +25,7 @@ pub(crate) fn resolve_for_machine_type<'t>(
 /// flavors supports every defined architecture. Otherwise the flavors determine the result, with
 /// the legacy list as a fallback.
 #[must_use]
-pub(crate) fn list_for_version<'t>(
+pub fn list_for_version<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<&'t str> {
@@ -44,7 +45,7 @@ pub(crate) fn list_for_version<'t>(
 /// architectures if it has no flavors. The result is in source order, whereas the API server's
 /// order is unspecified.
 #[must_use]
-pub(crate) fn list_for_flavors<'t>(
+pub fn list_for_flavors<'t>(
     version: &MachineImageVersion<'t>,
     vocabulary: &Vocabulary<'t>,
 ) -> Vec<Spanned<&'t str>> {
@@ -57,7 +58,6 @@ pub(crate) fn list_for_flavors<'t>(
 }
 
 /// Returns the distinct architectures that a version's flavors list explicitly, in source order.
-#[must_use]
 pub(crate) fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'t str>> {
     distinct_spanned(
         version
@@ -81,7 +81,7 @@ fn distinct_names<'a, 't: 'a>(
 }
 
 /// Whether a flavor of a version lists more than one architecture, which the API server rejects.
-pub(crate) fn has_several_in_flavor(version: &MachineImageVersion<'_>) -> bool {
+pub fn has_several_in_flavor(version: &MachineImageVersion<'_>) -> bool {
     let mut flavors = version.capability_flavors.iter();
     flavors.any(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE).len() > 1)
 }

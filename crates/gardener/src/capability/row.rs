@@ -5,11 +5,11 @@
 use std::collections::BTreeMap;
 use std::ptr;
 
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::short_strings::strings_equal;
 use smallvec::SmallVec;
 
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::short_strings::strings_equal;
-use crate::gardener::capability::{Definition, Vocabulary};
+use crate::capability::{Definition, Vocabulary};
 
 /// Up to this many names are quicker to compare one by one than to look up in a tree.
 const MAX_SCANNED_NAMES: usize = 8;
@@ -109,7 +109,7 @@ pub struct CapabilityRow<'t> {
 
 /// Interns rows, so that each capability map is encoded once and equal rows share an ID.
 #[derive(Debug)]
-pub(crate) struct RowCache<'l, 'a, 't> {
+pub struct RowCache<'l, 'a, 't> {
     layout: &'l BitLayout<'t>,
     rows: Vec<CapabilityRow<'t>>,
     numbers: Vec<(&'a Capabilities<'t>, usize)>,
@@ -124,7 +124,7 @@ pub struct Bit<'t> {
 
 impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     #[must_use]
-    pub(crate) fn new(layout: &'l BitLayout<'t>) -> Self {
+    pub fn new(layout: &'l BitLayout<'t>) -> Self {
         Self { layout, rows: Vec::new(), numbers: Vec::new() }
     }
 
@@ -178,18 +178,18 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the number of capabilities.
     #[must_use]
-    pub(crate) fn capabilities(&self) -> usize {
+    pub fn capabilities(&self) -> usize {
         self.columns.len()
     }
 
     /// Returns the name of the capability at the given index.
     #[must_use]
-    pub(crate) fn name(&self, capability: usize) -> &'t str {
+    pub fn name(&self, capability: usize) -> &'t str {
         self.columns.get(capability).map_or("", |column| column.name)
     }
 
     /// All bits, most preferred first.
-    pub(crate) fn bits(&self) -> impl Iterator<Item = (usize, Bit<'t>)> + '_ {
+    pub fn bits(&self) -> impl Iterator<Item = (usize, Bit<'t>)> + '_ {
         self.columns.iter().flat_map(|column| {
             column.values.iter().enumerate().map(|(offset, value)| {
                 (column.first_bit + offset, Bit { capability: column.name, value })
@@ -259,7 +259,7 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the indices of the capabilities in which two rows differ.
     #[must_use]
-    pub(crate) fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
+    pub fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
         (0..self.columns.len()).filter(|capability| self.differs_in(*capability, a, b)).collect()
     }
 
@@ -270,24 +270,24 @@ impl<'t> BitLayout<'t> {
     }
 
     /// Returns the values of one capability in a row, most preferred first and undefined ones last.
-    pub(crate) fn values(&self, row: &CapabilityRow<'t>, capability: usize) -> Vec<&'t str> {
+    pub fn values(&self, row: &CapabilityRow<'t>, capability: usize) -> Vec<&'t str> {
         let column = &self.columns[capability];
         let defined = (column.first_bit..).zip(&column.values).filter(|(bit, _)| row.has(*bit));
         defined.map(|(_, value)| *value).chain(row.undefined_values(capability)).collect()
     }
 
     /// Returns the defined values of one capability, most preferred first.
-    pub(crate) fn defined_values(&self, capability: usize) -> &[&'t str] {
+    pub fn defined_values(&self, capability: usize) -> &[&'t str] {
         &self.columns[capability].values
     }
 
     /// Returns the index of a capability.
-    pub(crate) fn position(&self, name: &str) -> Option<usize> {
+    pub fn position(&self, name: &str) -> Option<usize> {
         self.positions.get(name)
     }
 
     /// Returns `row` with the values that `other` has for one capability.
-    pub(crate) fn replace(
+    pub fn replace(
         &self,
         row: &CapabilityRow<'t>,
         capability: usize,
@@ -302,7 +302,7 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the most preferred value that `winner` has and `loser` lacks.
     #[must_use]
-    pub(crate) fn deciding(
+    pub fn deciding(
         &self,
         winner: &CapabilityRow<'t>,
         loser: &CapabilityRow<'t>,
@@ -332,7 +332,7 @@ impl<'t> BitLayout<'t> {
 impl<'t> CapabilityRow<'t> {
     /// Whether a bit is set.
     #[must_use]
-    pub(crate) fn has(&self, bit: usize) -> bool {
+    pub fn has(&self, bit: usize) -> bool {
         let (word, mask) = locate_bit(bit);
         self.known.get(word).is_some_and(|bits| bits & mask != 0)
     }
@@ -351,7 +351,7 @@ impl<'t> CapabilityRow<'t> {
 
     /// Returns the bits used for ranking.
     #[must_use]
-    pub(crate) fn preference(&self) -> &[u64] {
+    pub fn preference(&self) -> &[u64] {
         &self.known
     }
 

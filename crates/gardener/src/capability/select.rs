@@ -1,7 +1,7 @@
 //! Selects one of several compatible flavors. Implements both Gardener's algorithm and the
 //! different one described in the operator guide (`docs/gardener/capabilities.md#selection`).
 
-use crate::gardener::capability::row::{Bit, BitLayout, CapabilityRow};
+use crate::capability::row::{Bit, BitLayout, CapabilityRow};
 
 /// The result of flavor selection, as indices into the candidate list.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -15,7 +15,7 @@ pub enum SelectionOutcome {
 impl SelectionOutcome {
     /// Returns the selected candidate and the tied candidates.
     #[must_use]
-    pub(crate) fn parts(&self) -> (Option<usize>, &[usize]) {
+    pub fn parts(&self) -> (Option<usize>, &[usize]) {
         match self {
             Self::Nothing => (None, &[]),
             Self::One(index) => (Some(*index), &[]),
@@ -85,7 +85,6 @@ pub fn select_as_documented<'t>(
 }
 
 /// Applies the operator guide's algorithm and records every elimination step.
-#[must_use]
 pub(crate) fn documented_steps<'t>(
     layout: &BitLayout<'t>,
     machine: &CapabilityRow<'t>,

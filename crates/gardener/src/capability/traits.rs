@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::hardware_words::{
+use cpcap_base::hardware_words::{
     BOOT_MODE, Feature, GENERATION, HOST_TYPE, IN_PLACE, IN_PLACE_SUFFIXES, PROCESSOR, SECURE_BOOT,
     STORAGE, is_variant_suffix, split_words,
 };
@@ -16,21 +16,21 @@ const BOOLEANS: [(&str, &str); 4] =
     [("true", "false"), ("yes", "no"), ("enabled", "disabled"), ("on", "off")];
 
 /// Whether a value is one side of a yes/no flag.
-pub(crate) fn is_boolean(value: &str) -> bool {
+pub fn is_boolean(value: &str) -> bool {
     BOOLEANS
         .iter()
         .any(|(yes, no)| value.eq_ignore_ascii_case(yes) || value.eq_ignore_ascii_case(no))
 }
 
 /// Whether a value says that a feature is absent.
-pub(crate) fn is_absence(value: &str) -> bool {
+pub fn is_absence(value: &str) -> bool {
     value.eq_ignore_ascii_case("none")
         || BOOLEANS.iter().any(|(_, no)| value.eq_ignore_ascii_case(no))
 }
 
 /// A well-known capability that can be inferred from keywords in names and versions.
 #[derive(Debug)]
-pub(crate) struct WellKnownCapability {
+pub struct WellKnownCapability {
     /// The capability name.
     pub name: &'static str,
     /// The values, most preferred first.
@@ -44,7 +44,7 @@ pub(crate) struct WellKnownCapability {
 }
 
 /// The capabilities with unambiguous keywords.
-pub(crate) static FAMILIAR: [WellKnownCapability; 6] = [
+pub static FAMILIAR: [WellKnownCapability; 6] = [
     WellKnownCapability {
         name: super::ARCHITECTURE,
         values: &super::ARCHITECTURES,
@@ -118,20 +118,20 @@ const fn pair_suffixes<const N: usize>(
 }
 
 /// Splits a name or pre-release suffix into lowercase words.
-pub(crate) fn words(text: &str) -> impl Iterator<Item = String> {
+pub fn words(text: &str) -> impl Iterator<Item = String> {
     split_words(text).map(str::to_ascii_lowercase)
 }
 
 /// Whether a word in a pre-release suffix indicates a feature. `values` contains the defined
 /// capability values in lowercase.
 #[must_use]
-pub(crate) fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
+pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
     !STAGES.contains(&word) && (is_variant_suffix(word) || values.contains(word))
 }
 
 /// The hardware features that a pre-release suffix denotes. Synonyms are equal, and a keyword for
 /// ordinary hardware, such as `gen1`, is the same as none.
-pub(crate) fn list_features(suffix: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
+pub fn list_features(suffix: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
     words(suffix).filter(|word| is_trait(word, values)).filter_map(normalize_feature).collect()
 }
 

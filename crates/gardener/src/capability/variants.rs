@@ -2,18 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::version::Version;
+
 use super::traits;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::version::Version;
 
 /// The words that name a variant in one profile.
-pub(crate) struct VariantKeywords {
+pub struct VariantKeywords {
     /// The capability values that can be such a word, in lower case.
     defined: BTreeSet<String>,
 }
 
 impl VariantKeywords {
-    pub(crate) fn new(profile: &CloudProfile<'_>) -> Self {
+    pub fn new(profile: &CloudProfile<'_>) -> Self {
         let defined = profile
             .machine_capabilities
             .iter()
@@ -26,7 +27,7 @@ impl VariantKeywords {
 
     /// Returns the features that the suffix of `other` names, and that `version` has neither in its
     /// suffix nor among the `values` of its flavor.
-    pub(crate) fn list_missing_features(
+    pub fn list_missing_features(
         &self,
         version: &str,
         values: &[&str],

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::cloudprofile::{
     Capabilities, CapabilityDefinition, MachineImage, MachineImageVersion,
 };
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
 
 /// The name of the only mandatory capability.
-pub(crate) const ARCHITECTURE: &str = "architecture";
+pub const ARCHITECTURE: &str = "architecture";
 /// The architectures that Gardener supports.
-pub(crate) const ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
+pub const ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
 
 /// Capability definitions by name. A duplicate overrides the values of the earlier definition but
 /// keeps its position.
@@ -50,7 +50,7 @@ impl<'t> Definition<'t> {
 
     /// Whether the value is defined.
     #[must_use]
-    pub(crate) fn has(&self, value: &str) -> bool {
+    pub fn has(&self, value: &str) -> bool {
         self.known.contains(value)
     }
 }
@@ -85,31 +85,31 @@ impl<'t> Vocabulary<'t> {
 
     /// Looks up a definition by name.
     #[must_use]
-    pub(crate) fn get(&self, name: &str) -> Option<&Definition<'t>> {
+    pub fn get(&self, name: &str) -> Option<&Definition<'t>> {
         self.positions.get(name).and_then(|index| self.definitions.get(*index))
     }
 
     /// The names of all capabilities, in order of preference.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &'t str> {
+    pub fn names(&self) -> impl Iterator<Item = &'t str> {
         self.definitions.iter().map(|definition| definition.name.value)
     }
 
     /// Returns the values of the `architecture` capability, or an empty slice if it is undefined.
     #[must_use]
-    pub(crate) fn architectures(&self) -> &[Spanned<&'t str>] {
+    pub fn architectures(&self) -> &[Spanned<&'t str>] {
         self.get(ARCHITECTURE).map_or(&[], |definition| &definition.values)
     }
 
     /// Whether an image version has no flavors although multiple architectures make them mandatory.
     #[must_use]
-    pub(crate) fn lacks_flavors(&self, version: &MachineImageVersion<'_>) -> bool {
+    pub fn lacks_flavors(&self, version: &MachineImageVersion<'_>) -> bool {
         version.capability_flavors.is_empty() && self.architectures().len() > 1
     }
 
     /// Counts the image versions without mandatory flavors. The API server rejects them on create,
     /// but converts them when a legacy profile is updated.
     #[must_use]
-    pub(crate) fn lacking(&self, images: &[MachineImage<'_>]) -> usize {
+    pub fn lacking(&self, images: &[MachineImage<'_>]) -> usize {
         images
             .iter()
             .flat_map(|image| image.versions.iter())
@@ -135,7 +135,7 @@ impl<'t> Vocabulary<'t> {
 
 /// Returns a capability's explicit values, or an empty slice if it is omitted.
 #[must_use]
-pub(crate) fn declared_values<'a, 't>(
+pub fn declared_values<'a, 't>(
     capabilities: &'a Capabilities<'t>,
     name: &str,
 ) -> &'a [Spanned<&'t str>] {
@@ -147,8 +147,9 @@ pub(crate) fn declared_values<'a, 't>(
 
 #[cfg(test)]
 mod tests {
+    use cpcap_base::model::cloudprofile::Capability;
+
     use super::*;
-    use crate::base::model::cloudprofile::Capability;
 
     fn spanned<T>(value: T) -> Spanned<T> {
         Spanned::new(value, Span::default())

@@ -4,14 +4,15 @@
 
 use std::borrow::Cow;
 
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::cloudprofile::{
     Capabilities, Capability, CapabilityDefinition, CloudProfile, MachineImageVersion,
 };
-use crate::base::model::cursor::Spanned;
-use crate::base::model::schema::extensions::openstack;
-use crate::base::model::shoot::{ProviderConfig, Worker};
-use crate::base::source::Span;
-use crate::gardener::capability::Vocabulary;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::schema::extensions::openstack;
+use cpcap_base::model::shoot::{ProviderConfig, Worker};
+use cpcap_base::source::Span;
+
+use crate::capability::Vocabulary;
 
 /// A capability that worker pools can require.
 #[derive(Debug, PartialEq, Eq)]
@@ -94,10 +95,7 @@ const GPUS: [&str; 3] = ["nvidia", "amd", "intel"];
 
 /// Looks up a worker capability by name for a provider type.
 #[must_use]
-pub(crate) fn worker_capability(
-    name: &str,
-    profile_type: &str,
-) -> Option<&'static WorkerCapability> {
+pub fn worker_capability(name: &str, profile_type: &str) -> Option<&'static WorkerCapability> {
     list_for_provider(profile_type).find(|capability| capability.name == name)
 }
 
@@ -114,7 +112,7 @@ pub(crate) fn list_for_provider(
 ///
 /// Each definition includes the flavor default, even if manifests may not use that value. This
 /// keeps a flavor without a feature compatible with pools that do not require it.
-pub(crate) fn add_to(profile: &mut CloudProfile<'_>) {
+pub fn add_to(profile: &mut CloudProfile<'_>) {
     if profile.machine_capabilities.is_empty() {
         return;
     }
@@ -168,7 +166,7 @@ pub(crate) fn complete_flavor<'c, 't>(
 }
 
 /// A capability and the value that a worker pool requires.
-pub(crate) type Requirement = (&'static str, &'static str);
+pub type Requirement = (&'static str, &'static str);
 
 /// The capabilities that a worker pool requires of its image.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -189,7 +187,7 @@ impl WorkerRequirements {
 
     /// Derives the requirements of a worker pool, given its Shoot's provider type.
     #[must_use]
-    pub(crate) fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
+    pub fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
         Self {
             secure_boot: *worker.secure_boot == Some(true),
             in_place: worker.is_in_place(),
@@ -215,13 +213,11 @@ impl WorkerRequirements {
     }
 
     /// Returns the value required for a capability, if any.
-    #[must_use]
     pub(crate) fn value(self, capability: &str) -> Option<&'static str> {
         self.values().find(|(name, _)| *name == capability).map(|(_, value)| value)
     }
 
     /// Converts the requirements to an explicit capability map.
-    #[must_use]
     pub(crate) fn capabilities<'t>(self) -> Capabilities<'t> {
         let span = Span::default();
         self.values()

@@ -1,20 +1,21 @@
 //! The map's whole answer for a machine type and an image version. Commands only display it, in the
 //! words of `analysis::messages::answers`.
 
+use cpcap_base::model::shoot::{Shoot, Worker};
+
 use super::FlavorMap;
 use super::conflicts::{HardwareConflict, SelectedImage};
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::capability::worker::Requirement;
-use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
-use crate::gardener::matching::{Incompatibility, IndexedMachineType, MachineClassId, PairVerdict};
-use crate::gardener::provider::lookup::{AbsentEntry, Artifact, Catalog, NoArtifact};
-use crate::gardener::provider::part::Undecodable;
+use crate::capability::SelectionOutcome;
+use crate::capability::worker::Requirement;
+use crate::image_selection::{ImageSelector, PoolPlacement};
+use crate::matching::{Incompatibility, IndexedMachineType, MachineClassId, PairVerdict};
+use crate::provider::lookup::{AbsentEntry, Artifact, Catalog, NoArtifact};
+use crate::provider::part::Undecodable;
 
 /// Whether a machine type runs a version, whatever its classification. Equal answers read the same,
 /// and a better one sorts first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Answer<'t> {
+pub enum Answer<'t> {
     /// It runs [`FlavorMap::find_flavor`], in at least one region.
     Runs,
     /// Gardener accepts the pair, but the hardware cannot boot it.
@@ -27,7 +28,7 @@ pub(crate) enum Answer<'t> {
 
 /// Why the API server rejects a pair.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Mismatch<'t> {
+pub enum Mismatch<'t> {
     /// The machine type does not have exactly one architecture.
     UnknownArchitecture,
     /// The capabilities match, but no flavor lists this architecture.
@@ -47,7 +48,7 @@ pub(crate) enum Mismatch<'t> {
 
 /// Flavors that are equally preferred.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Tie {
+pub struct Tie {
     pub count: usize,
     /// Their distinct names. Empty if only the flavors in `providerConfig` tie.
     pub names: Vec<String>,
@@ -56,7 +57,7 @@ pub(crate) struct Tie {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum MissingImage {
+pub enum MissingImage {
     /// It has no positions.
     Lookup(NoArtifact),
     Undecodable(Undecodable),
@@ -66,18 +67,14 @@ pub(crate) enum MissingImage {
 
 impl Answer<'_> {
     /// Whether Gardener asks the cloud for a machine.
-    pub(crate) fn creates_machine(&self) -> bool {
+    pub fn creates_machine(&self) -> bool {
         matches!(self, Self::Runs | Self::Doubtful(_))
     }
 }
 
 impl<'t> FlavorMap<'_, 't> {
     /// Answers for the map's regions. `version` is an index into the matcher's list.
-    pub(crate) fn answer(
-        &self,
-        machine: &IndexedMachineType<'_, 't>,
-        version: usize,
-    ) -> Answer<'t> {
+    pub fn answer(&self, machine: &IndexedMachineType<'_, 't>, version: usize) -> Answer<'t> {
         match self.find_mismatch(machine, version) {
             Some(mismatch) => Answer::Incompatible(mismatch),
             None => self.answer_compatible(machine, version),
@@ -85,7 +82,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Answers for a pool of a defaulted Shoot, in the Shoot's region.
-    pub(crate) fn answer_for_pool(
+    pub fn answer_for_pool(
         &self,
         (shoot, worker): (&Shoot<'t>, &Worker<'t>),
         machine: &IndexedMachineType<'_, 't>,
@@ -101,7 +98,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Like [`Self::answer_for_pool`], whatever the pool's root disk.
-    pub(crate) fn answer_for_placement(
+    pub fn answer_for_placement(
         &self,
         pool: PoolPlacement<'_, 't>,
         machine: &IndexedMachineType<'_, 't>,
@@ -146,7 +143,7 @@ impl<'t> FlavorMap<'_, 't> {
 
     /// Returns the flavor that a machine type gets. If flavors tie, that is the one which has a
     /// provider image, unless several have.
-    pub(crate) fn find_flavor(
+    pub fn find_flavor(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: usize,
@@ -163,7 +160,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Like [`Self::answer`], without the cost of explaining an incompatible pair.
-    pub(crate) fn answer_if_compatible(
+    pub fn answer_if_compatible(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: usize,
@@ -171,7 +168,7 @@ impl<'t> FlavorMap<'_, 't> {
         self.is_admitted(machine, version).then(|| self.answer_compatible(machine, version))
     }
 
-    pub(crate) fn is_admitted(&self, machine: &IndexedMachineType<'_, 't>, version: usize) -> bool {
+    pub fn is_admitted(&self, machine: &IndexedMachineType<'_, 't>, version: usize) -> bool {
         self.matcher.verdict(machine, &self.matcher.versions()[version]) == PairVerdict::Fits
     }
 
@@ -294,7 +291,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// `tied` are indices into the version's flavors.
-    pub(crate) fn build_tie(&self, version: usize, tied: &[usize]) -> Tie {
+    pub fn build_tie(&self, version: usize, tied: &[usize]) -> Tie {
         let version = &self.matcher.versions()[version];
         let mut names = Vec::new();
         for name in tied.iter().map(|index| self.matcher.flavor_name(version, *index).to_owned()) {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::gardener::matching::{MachineClassId, Matcher};
+use crate::matching::{MachineClassId, Matcher};
 
 /// The availability of machine classes by region. No provider image is needed where a class is
 /// unavailable in all zones.

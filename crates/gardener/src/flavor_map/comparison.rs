@@ -1,16 +1,17 @@
 //! Decides what an edit does to a pair of machine type and image version, from its answers before and
 //! after. `migrate` verifies its result with this, and `check` reviews every edit with it.
 
+use cpcap_base::revisions::Revisions;
+
 use super::conflicts::SelectedImage;
 use super::{Answer, FlavorMap};
-use crate::base::revisions::Revisions;
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::Artifact;
+use crate::matching::IndexedMachineType;
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::provider::lookup::Artifact;
 
 /// The worst effect sorts first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum PairEffect {
+pub enum PairEffect {
     /// It ran, and no longer does.
     Loss,
     /// It runs another image, or with other networking.
@@ -39,7 +40,7 @@ enum Viability {
 
 /// What the edit itself may prove about the old revision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum EditTrust {
+pub enum EditTrust {
     /// Nothing. Otherwise a wrong label would justify the loss that it causes.
     #[default]
     None,
@@ -49,20 +50,20 @@ pub(crate) enum EditTrust {
 
 /// Indices into the lists of a map's matcher.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct MappedPair {
+pub struct MappedPair {
     pub machine: usize,
     pub version: usize,
 }
 
 /// What the nodes of a machine type get in one region.
 #[derive(Clone, Debug)]
-pub(crate) struct NodeImage<'t> {
+pub struct NodeImage<'t> {
     pub artifact: Artifact<'t>,
     pub is_accelerated: bool,
 }
 
 /// The effect of an edit on a pair in one region.
-pub(crate) struct RegionalEffect<'t> {
+pub struct RegionalEffect<'t> {
     pub region: &'t str,
     pub effect: PairEffect,
     pub images: Revisions<Option<NodeImage<'t>>>,
@@ -70,7 +71,7 @@ pub(crate) struct RegionalEffect<'t> {
 
 /// Two revisions of a profile. Both maps must have the same regions.
 #[derive(Clone, Copy)]
-pub(crate) struct MapComparison<'c, 'm, 't> {
+pub struct MapComparison<'c, 'm, 't> {
     pub maps: Revisions<&'c FlavorMap<'m, 't>>,
     pub trust: EditTrust,
 }
@@ -92,14 +93,14 @@ impl PairEffect {
         }
     }
 
-    pub(crate) fn is_repair(self) -> bool {
+    pub fn is_repair(self) -> bool {
         matches!(self, Self::Repaired | Self::Rejected)
     }
 }
 
 impl NodeImage<'_> {
     /// Whether both are the same provider image, whatever their networking.
-    pub(crate) fn has_same_reference(&self, other: &NodeImage<'_>) -> bool {
+    pub fn has_same_reference(&self, other: &NodeImage<'_>) -> bool {
         self.artifact.names().eq(other.artifact.names())
             && self.artifact.skip_marketplace_agreement == other.artifact.skip_marketplace_agreement
     }
@@ -113,7 +114,7 @@ impl PartialEq for NodeImage<'_> {
 
 impl<'t> MapComparison<'_, '_, 't> {
     /// Returns the worst effect in any region.
-    pub(crate) fn compare(self, pairs: Revisions<MappedPair>) -> PairEffect {
+    pub fn compare(self, pairs: Revisions<MappedPair>) -> PairEffect {
         let regional =
             self.compare_regions(pairs).into_iter().map(|regional| regional.effect).min();
         // Without provider images, only the answers are known.
@@ -128,7 +129,7 @@ impl<'t> MapComparison<'_, '_, 't> {
     }
 
     /// Returns nothing unless the provider images of both revisions are known.
-    pub(crate) fn compare_regions(self, pairs: Revisions<MappedPair>) -> Vec<RegionalEffect<'t>> {
+    pub fn compare_regions(self, pairs: Revisions<MappedPair>) -> Vec<RegionalEffect<'t>> {
         let Revisions { old, new } = self.maps;
         let answers = Revisions::new(old.find_viability(pairs.old), new.find_viability(pairs.new));
         let images =
@@ -213,7 +214,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Returns the image of a pair in each region, or nothing if the provider images are not known.
-    pub(crate) fn list_node_images(&self, pair: MappedPair) -> Vec<Option<NodeImage<'t>>> {
+    pub fn list_node_images(&self, pair: MappedPair) -> Vec<Option<NodeImage<'t>>> {
         let machine = &self.matcher.machines()[pair.machine];
         if self.catalog.is_some() && !self.is_admitted(machine, pair.version) {
             return vec![None; self.regions.len()];
@@ -229,7 +230,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Returns the provider image that a machine type of another revision would get.
-    pub(crate) fn look_up_for(
+    pub fn look_up_for(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: usize,

@@ -3,12 +3,12 @@
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use super::{Answer, FlavorMap, HardwareConflict};
-use crate::gardener::matching::IndexedMachineType;
+use crate::matching::IndexedMachineType;
 
 impl<'t> FlavorMap<'_, 't> {
     /// Numbers the machine types at `indices`, so that those of a class that have the same conflicts
     /// get the same number. A class whose members have equal hardware needs no answers.
-    pub(crate) fn group_machines_by_conflicts(&self, indices: &[usize]) -> Vec<usize> {
+    pub fn group_machines_by_conflicts(&self, indices: &[usize]) -> Vec<usize> {
         let machines = indices.iter().map(|index| &self.matcher.machines()[*index]);
         let mut hardware_counts = vec![0; self.matcher.machine_classes()];
         for machine in self.list_distinct_hardware(machines.clone().collect()) {
@@ -31,7 +31,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Numbers the versions at `indices`, so that those with the same conflicts get the same number.
-    pub(crate) fn group_versions_by_conflicts(&self, indices: &[usize]) -> Vec<usize> {
+    pub fn group_versions_by_conflicts(&self, indices: &[usize]) -> Vec<usize> {
         if indices.len() < 2 {
             return vec![0; indices.len()];
         }

@@ -3,22 +3,23 @@
 
 use std::rc::Rc;
 
+use cpcap_base::hardware_words::GEN1;
+use cpcap_base::model::schema::extensions::openstack;
+use cpcap_base::model::shoot::{Volume, Worker};
+use cpcap_base::source::Span;
+
 use super::FlavorMap;
-use crate::base::hardware_words::GEN1;
-use crate::base::model::schema::extensions::openstack;
-use crate::base::model::shoot::{Volume, Worker};
-use crate::base::source::Span;
-use crate::gardener::hardware::{ImageConflict, ImageDescription, ImageFact, Property};
-use crate::gardener::image_selection::PoolPlacement;
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::node_setup::BootDisk;
-use crate::gardener::provider;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{Artifact, Catalog};
+use crate::hardware::{ImageConflict, ImageDescription, ImageFact, Property};
+use crate::image_selection::PoolPlacement;
+use crate::matching::IndexedMachineType;
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::node_setup::BootDisk;
+use crate::provider;
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{Artifact, Catalog};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum HardwareConflict {
+pub enum HardwareConflict {
     Image(Box<ImageConflict>),
     /// The catalog says that the machine type takes no premium disk, and the pool has one.
     PremiumDisk {
@@ -52,14 +53,14 @@ pub(super) struct ImageKey<'t> {
 
 impl HardwareConflict {
     /// See [`ImageConflict::is_misnamed_image`].
-    pub(crate) fn is_misnamed_image(&self) -> bool {
+    pub fn is_misnamed_image(&self) -> bool {
         matches!(self, Self::Image(conflict) if conflict.is_misnamed_image())
     }
 }
 
 impl<'t> FlavorMap<'_, 't> {
     /// Returns a number that the machine types with the same known hardware share.
-    pub(crate) fn hardware_group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
+    pub fn hardware_group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
         let Some(index) = self.boot_index else {
             return 0;
         };
@@ -92,11 +93,7 @@ impl<'t> FlavorMap<'_, 't> {
 
     /// Whether a pool could have a conflict in any region. This needs no lookup of a provider image,
     /// and is the same for all machine types of a class and hardware group.
-    pub(crate) fn may_conflict(
-        &self,
-        machine: &IndexedMachineType<'_, 't>,
-        version: usize,
-    ) -> bool {
+    pub fn may_conflict(&self, machine: &IndexedMachineType<'_, 't>, version: usize) -> bool {
         let Some(limits) = self.boot_index.map(|index| index.limits(machine)) else {
             return false;
         };

@@ -5,20 +5,18 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::gardener::capability::{
-    BitLayout, CapabilityRow, SelectionOutcome, choose_flavor, traits,
-};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
-use crate::gardener::node_setup::{BootDisk, NodeField, NodeSetup};
-use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
-use crate::gardener::provider::machine_names::MachineName;
+use crate::capability::{BitLayout, CapabilityRow, SelectionOutcome, choose_flavor, traits};
+use crate::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+use crate::node_setup::{BootDisk, NodeField, NodeSetup};
+use crate::provider::azure::{ACCELERATED, NETWORKING};
+use crate::provider::machine_names::MachineName;
 
 /// The sizes below `xlarge`, which is the first one that takes a number.
 const SMALL_SIZES: [&str; 6] = ["nano", "micro", "tiny", "small", "medium", "large"];
 
 /// How the machine types of a group are related, most closely first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Kinship {
+pub enum Kinship {
     /// One number differs, and so do the CPUs: `Standard_D4s_v5` and `Standard_D8s_v5`.
     Sizes,
     /// The stem is the same, and only numbers or the word for the size differ: `g2-standard-4` and
@@ -31,7 +29,7 @@ pub(crate) enum Kinship {
 }
 
 /// The groups of related machine types in a profile.
-pub(crate) struct Families {
+pub struct Families {
     /// Indices into the matcher's machine types.
     groups: Vec<Vec<usize>>,
     /// The groups of each machine type, most closely related first.
@@ -42,7 +40,7 @@ pub(crate) struct Families {
 }
 
 impl Families {
-    pub(crate) fn new(matcher: &Matcher<'_, '_>) -> Self {
+    pub fn new(matcher: &Matcher<'_, '_>) -> Self {
         let machines = matcher.machines();
         let values =
             matcher.layout().bits().map(|(_, bit)| bit.value.to_ascii_lowercase()).collect();
@@ -76,10 +74,7 @@ impl Families {
         Self { groups, memberships, values, provider: provider.to_owned() }
     }
 
-    pub(crate) fn list_hardware_words(
-        &self,
-        machine: &IndexedMachineType<'_, '_>,
-    ) -> BTreeSet<String> {
+    pub fn list_hardware_words(&self, machine: &IndexedMachineType<'_, '_>) -> BTreeSet<String> {
         list_hardware_words(
             MachineName::parse(&self.provider, *machine.machine_type.name),
             &self.values,
@@ -88,10 +83,7 @@ impl Families {
 
     /// Returns the groups of a machine type, most closely related first. Each has an ID, and its members
     /// include the machine type itself.
-    pub(crate) fn list_groups(
-        &self,
-        machine: usize,
-    ) -> impl Iterator<Item = (Kinship, usize, &[usize])> {
+    pub fn list_groups(&self, machine: usize) -> impl Iterator<Item = (Kinship, usize, &[usize])> {
         self.memberships[machine].iter().map(|(kinship, id)| (*kinship, *id, &self.groups[*id][..]))
     }
 }
@@ -129,7 +121,7 @@ fn have_same_cpus(a: &IndexedMachineType<'_, '_>, b: &IndexedMachineType<'_, '_>
 }
 
 /// Whether a machine type has at least one GPU.
-pub(crate) fn has_gpus(machine: &IndexedMachineType<'_, '_>) -> bool {
+pub fn has_gpus(machine: &IndexedMachineType<'_, '_>) -> bool {
     machine.machine_type.gpu.as_ref().is_some_and(|count| count.sign() > 0)
 }
 
@@ -177,18 +169,18 @@ fn supports_acceleration<'t>(layout: &BitLayout<'t>, row: &CapabilityRow<'t>) ->
 }
 
 /// What a machine type gets in a version.
-pub(crate) type MachineResult<'t> = NodeSetup<'t, SelectedFlavor<'t>>;
+pub type MachineResult<'t> = NodeSetup<'t, SelectedFlavor<'t>>;
 
 /// Within one version, equal flavors mean the same image.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SelectedFlavor<'t> {
+pub struct SelectedFlavor<'t> {
     /// `None` if the version is incompatible.
     architecture: Option<&'t str>,
     selection: SelectionOutcome,
 }
 
 impl<'t> MachineResult<'t> {
-    pub(crate) fn new(
+    pub fn new(
         matcher: &Matcher<'_, 't>,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
@@ -197,7 +189,7 @@ impl<'t> MachineResult<'t> {
     }
 
     /// The result that a machine type would have with the capabilities in `row`.
-    pub(crate) fn for_capabilities(
+    pub fn for_capabilities(
         matcher: &Matcher<'_, 't>,
         machine: &IndexedMachineType<'_, 't>,
         row: &CapabilityRow<'t>,
@@ -227,7 +219,7 @@ impl<'t> MachineResult<'t> {
 
     /// Returns the field in which this may fail although a `relative` works. Slower networking and
     /// another size of volume are ordinary differences between sizes.
-    pub(crate) fn find_deviation(&self, relative: &Self) -> Option<NodeField> {
+    pub fn find_deviation(&self, relative: &Self) -> Option<NodeField> {
         self.find_difference(relative).filter(|field| match field {
             NodeField::Image => true,
             NodeField::AcceleratedNetworking => self.accelerated_networking,
@@ -235,13 +227,13 @@ impl<'t> MachineResult<'t> {
         })
     }
 
-    pub(crate) fn is_compatible(&self) -> bool {
+    pub fn is_compatible(&self) -> bool {
         self.image.architecture.is_some()
     }
 
     /// Names the flavor, or the architecture if the version has no flavors. Returns `None` if the
     /// version is incompatible.
-    pub(crate) fn name<'m>(
+    pub fn name<'m>(
         &self,
         matcher: &'m Matcher<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,

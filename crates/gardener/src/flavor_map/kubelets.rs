@@ -3,23 +3,23 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion, MachineImageVersion};
+use cpcap_base::model::constraint::Constraint;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::FlavorMap;
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, MachineImageVersion};
-use crate::base::model::constraint::Constraint;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::matching::Matcher;
+use crate::matching::Matcher;
 
 /// The Kubernetes versions that meet a constraint. `None` if nothing is known to restrict them.
-pub(crate) type AllowedKubernetes<'p, 't> = Option<Vec<&'p ExpirableVersion<'t>>>;
+pub type AllowedKubernetes<'p, 't> = Option<Vec<&'p ExpirableVersion<'t>>>;
 
 /// Image versions whose `kubeletVersionConstraint` excludes a Kubernetes version that the profile offers.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct KubeletRestriction<'t> {
+pub struct KubeletRestriction<'t> {
     /// The image.
     pub image: &'t str,
     /// Its active versions with this constraint.
@@ -33,7 +33,7 @@ pub(crate) struct KubeletRestriction<'t> {
 }
 
 /// Groups the active ones among some image versions by their constraint, if it excludes anything.
-pub(crate) fn list_kubelet_restrictions<'t>(
+pub fn list_kubelet_restrictions<'t>(
     matcher: &Matcher<'_, 't>,
     versions: impl IntoIterator<Item = usize>,
     now: Time,
@@ -78,7 +78,7 @@ fn list_offered_kubernetes<'t>(
 }
 
 /// An invalid constraint or Kubernetes version is an error of its own, and restricts nothing.
-pub(crate) fn list_allowed_kubernetes<'p, 't>(
+pub fn list_allowed_kubernetes<'p, 't>(
     profile: &'p CloudProfile<'t>,
     version: &MachineImageVersion<'t>,
 ) -> AllowedKubernetes<'p, 't> {

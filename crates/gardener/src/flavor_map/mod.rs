@@ -12,42 +12,43 @@
 
 mod answer;
 mod availability;
-pub(crate) mod comparison;
+pub mod comparison;
 mod conflict_groups;
 mod conflicts;
-pub(crate) mod families;
-pub(crate) mod kubelets;
-pub(crate) mod losses;
+pub mod families;
+pub mod kubelets;
+pub mod losses;
 mod replacements;
-pub(crate) mod shared_images;
+pub mod shared_images;
 mod slice;
-pub(crate) mod succession;
-pub(crate) mod versions;
+pub mod succession;
+pub mod versions;
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::HashMap;
 use std::rc::Rc;
 
-use crate::base::grouping::group_by_key;
-use crate::gardener::capability::CapabilityRow;
-use crate::gardener::hardware::{BootIndex, ImageFact};
-use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{IndexedMachineType, MachineClassId, Matcher, VersionClass};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{Catalog, NoArtifact};
-use crate::gardener::provider::part::Undecodable;
+use cpcap_base::grouping::group_by_key;
 
-pub(crate) use answer::{Answer, Mismatch, MissingImage, Tie};
+use crate::capability::CapabilityRow;
+use crate::hardware::{BootIndex, ImageFact};
+use crate::image_selection::Fallback;
+use crate::matching::{IndexedMachineType, MachineClassId, Matcher, VersionClass};
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::provider::lookup::{Catalog, NoArtifact};
+use crate::provider::part::Undecodable;
+
+pub use answer::{Answer, Mismatch, MissingImage, Tie};
 use availability::RegionAvailability;
-pub(crate) use conflicts::HardwareConflict;
+pub use conflicts::HardwareConflict;
 use conflicts::ImageKey;
 use kubelets::AllowedKubernetes;
-pub(crate) use replacements::Replacement;
-pub(crate) use slice::MapCell;
+pub use replacements::Replacement;
+pub use slice::MapCell;
 use slice::VersionSlice;
 
 /// The answers for one profile. A version is its position in the matcher's list.
-pub(crate) struct FlavorMap<'m, 't> {
+pub struct FlavorMap<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
     catalog: Option<&'m Catalog<'m, 't>>,
     decode_error: Option<&'m Undecodable>,
@@ -65,7 +66,7 @@ pub(crate) struct FlavorMap<'m, 't> {
 
 /// What is known about a profile besides its capabilities. `EffectiveProfile::evidence` builds it.
 #[derive(Clone, Copy)]
-pub(crate) struct MapEvidence<'m, 't> {
+pub struct MapEvidence<'m, 't> {
     /// `None` if the provider images are not known.
     pub catalog: Option<&'m Catalog<'m, 't>>,
     /// Why the extension cannot read any provider image.
@@ -76,19 +77,19 @@ pub(crate) struct MapEvidence<'m, 't> {
 
 impl<'m, 't> MapEvidence<'m, 't> {
     /// For callers that read the selected flavors and provider images, and never an [`Answer`].
-    pub(crate) fn for_selection(catalog: Option<&'m Catalog<'m, 't>>) -> Self {
+    pub fn for_selection(catalog: Option<&'m Catalog<'m, 't>>) -> Self {
         Self { catalog, decode_error: None, boot_index: None }
     }
 }
 
 /// Lists all regions of a matcher's profile.
-pub(crate) fn list_regions<'t>(matcher: &Matcher<'_, 't>) -> Vec<&'t str> {
+pub fn list_regions<'t>(matcher: &Matcher<'_, 't>) -> Vec<&'t str> {
     matcher.profile().regions.iter().map(|region| *region.name).collect()
 }
 
 /// What a class of machine types gets in a class of regions.
 #[derive(Clone, Debug)]
-pub(crate) enum RegionalOutcome {
+pub enum RegionalOutcome {
     /// The provider image of the preferred flavor.
     Preferred,
     /// The provider image of a less preferred flavor.
@@ -98,14 +99,14 @@ pub(crate) enum RegionalOutcome {
 
 /// A [`RegionalOutcome`], reduced to what it means for a compatible version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum RegionalResult {
+pub enum RegionalResult {
     Preferred,
     Fallback(Fallback),
     NoImage,
 }
 
 impl RegionalOutcome {
-    pub(crate) fn missing(&self) -> Option<&NoArtifact> {
+    pub fn missing(&self) -> Option<&NoArtifact> {
         match self {
             Self::Missing(reason) => Some(reason),
             Self::Preferred | Self::Fallback(_) => None,
@@ -113,7 +114,7 @@ impl RegionalOutcome {
     }
 
     /// Whether there is a provider image, or may be one outside the profile.
-    pub(crate) fn may_exist(&self) -> bool {
+    pub fn may_exist(&self) -> bool {
         self.missing().is_none_or(|reason| *reason == NoArtifact::Elsewhere)
     }
 
@@ -131,7 +132,7 @@ impl RegionalOutcome {
 
 impl<'m, 't> FlavorMap<'m, 't> {
     /// `regions` may be empty if the map is only asked about worker pools, which have their own.
-    pub(crate) fn new(
+    pub fn new(
         matcher: &'m Matcher<'m, 't>,
         evidence: MapEvidence<'m, 't>,
         regions: Vec<&'t str>,
@@ -151,17 +152,13 @@ impl<'m, 't> FlavorMap<'m, 't> {
         }
     }
 
-    pub(crate) fn regions(&self) -> &[&'t str] {
+    pub fn regions(&self) -> &[&'t str] {
         &self.regions
     }
 
     /// Returns the provider images of a version for a machine class, unless they are not known. The
     /// version need not be compatible.
-    pub(crate) fn cell(
-        &self,
-        class: MachineClassId,
-        version: usize,
-    ) -> Option<MapCell<'_, 'm, 't>> {
+    pub fn cell(&self, class: MachineClassId, version: usize) -> Option<MapCell<'_, 'm, 't>> {
         let catalog = self.catalog?;
         let versions = self.matcher.versions();
         let entry = &versions[version];
@@ -178,14 +175,14 @@ impl<'m, 't> FlavorMap<'m, 't> {
 
     /// Whether some zone of a region offers a machine type of the class. If none does, the class
     /// needs no provider image there.
-    pub(crate) fn is_offered(&self, class: MachineClassId, region: &str) -> bool {
+    pub fn is_offered(&self, class: MachineClassId, region: &str) -> bool {
         let availability = self.availability.get_or_init(|| RegionAvailability::new(self.matcher));
         availability.is_available(class, region)
     }
 
     /// Groups the regions that offer a class by what it gets there. The result is empty if the
     /// version is incompatible, or if all regions have the preferred flavor.
-    pub(crate) fn list_regional_results(
+    pub fn list_regional_results(
         &self,
         class: MachineClassId,
         version: usize,
@@ -220,7 +217,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
 
     /// Groups the versions at `indices` in which every class gets the same flavor in every region, and
     /// each of `machines` the same answer.
-    pub(crate) fn classify_versions(
+    pub fn classify_versions(
         &self,
         indices: impl IntoIterator<Item = usize>,
         machines: &[&IndexedMachineType<'_, 't>],

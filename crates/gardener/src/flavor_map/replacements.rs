@@ -2,18 +2,19 @@
 
 use std::cmp::Reverse;
 
+use cpcap_base::hardware_words::IN_PLACE;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+
 use super::FlavorMap;
-use crate::base::hardware_words::IN_PLACE;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::variants::VariantKeywords;
-use crate::gardener::hardware::BOOT_PROPERTIES;
-use crate::gardener::matching::{IndexedMachineType, Matcher};
+use crate::capability::variants::VariantKeywords;
+use crate::hardware::BOOT_PROPERTIES;
+use crate::matching::{IndexedMachineType, Matcher};
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Replacement {
+pub struct Replacement {
     /// An index into the matcher's list.
     pub version: usize,
     /// Whether it is built for other hardware than the requested version, as far as their suffixes tell.
@@ -32,7 +33,7 @@ struct FeatureDifferences {
 impl<'t> FlavorMap<'_, 't> {
     /// Sorts versions of an image by how well they replace the `requested` version or prefix. Those of
     /// the same variant come first.
-    pub(crate) fn rank_replacements(
+    pub fn rank_replacements(
         &self,
         machine: Option<&IndexedMachineType<'_, 't>>,
         mut versions: Vec<usize>,

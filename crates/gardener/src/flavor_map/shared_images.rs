@@ -2,25 +2,26 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::yaml::template;
+
 use super::succession::FlavorPairing;
-use crate::base::model::cursor::Spanned;
-use crate::base::yaml::template;
-use crate::gardener::capability::{ARCHITECTURE, BitLayout, CapabilityRow};
-use crate::gardener::matching::{IndexedImageVersion, Matcher};
-use crate::gardener::provider::lookup::Catalog;
+use crate::capability::{ARCHITECTURE, BitLayout, CapabilityRow};
+use crate::matching::{IndexedImageVersion, Matcher};
+use crate::provider::lookup::Catalog;
 
 /// The fields that identify a provider image.
 type ImageFields<'t> = Vec<(&'static str, Spanned<&'t str>)>;
 
 /// An image version, and the provider images of its profile.
 #[derive(Clone, Copy)]
-pub(crate) struct MappedVersion<'m, 't> {
+pub struct MappedVersion<'m, 't> {
     pub version: &'m IndexedImageVersion<'m, 't>,
     pub catalog: &'m Catalog<'m, 't>,
 }
 
 /// Two flavors that have the same provider image in some region.
-pub(crate) struct SharedImage<'t> {
+pub struct SharedImage<'t> {
     /// The flavor that `providerConfig` lists first, and its reference.
     pub first: (CapabilityRow<'t>, Spanned<&'t str>),
     pub second: (CapabilityRow<'t>, Spanned<&'t str>),
@@ -37,7 +38,7 @@ impl<'t> SharedImage<'t> {
 }
 
 /// Returns the pairs of flavors that share an image in the `later` version, but not in the `earlier` one.
-pub(crate) fn find_newly_shared_images<'t>(
+pub fn find_newly_shared_images<'t>(
     matcher: &Matcher<'_, 't>,
     earlier: MappedVersion<'_, 't>,
     later: MappedVersion<'_, 't>,

@@ -7,11 +7,11 @@ use std::rc::Rc;
 use smallvec::SmallVec;
 
 use super::RegionalOutcome;
-use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
-use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{
+use crate::capability::{CapabilityRow, SelectionOutcome};
+use crate::image_selection::Fallback;
+use crate::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::provider::lookup::{
     Artifact, Catalog, EquivalentRegions, InRegions, NoArtifact, RegionalArtifacts,
 };
 
@@ -60,7 +60,7 @@ struct CellContent<'t> {
 
 /// What a class of machine types gets in one image version.
 #[derive(Clone, Copy)]
-pub(crate) struct MapCell<'s, 'm, 't> {
+pub struct MapCell<'s, 'm, 't> {
     slice: &'s VersionSlice<'m, 't>,
     answer: &'s CellContent<'t>,
 }
@@ -243,19 +243,19 @@ impl<'m, 't> VersionSlice<'m, 't> {
 
 impl<'s, 't> MapCell<'s, '_, 't> {
     /// Cells of one version that have the same ID have the same content.
-    pub(crate) fn id(self) -> usize {
+    pub fn id(self) -> usize {
         self.answer.id
     }
 
     /// Returns each class of regions with its outcome. A provider with global images has one class,
     /// even if the profile has no regions.
-    pub(crate) fn outcomes(self) -> impl Iterator<Item = (&'s [&'t str], &'s RegionalOutcome)> {
+    pub fn outcomes(self) -> impl Iterator<Item = (&'s [&'t str], &'s RegionalOutcome)> {
         self.slice.region_classes.iter().map(Vec::as_slice).zip(&self.answer.outcomes)
     }
 
     /// Returns the flavor that is used in a region instead of the preferred one, if any. `None` stands
     /// for any region.
-    pub(crate) fn find_fallback(self, region: Option<&str>) -> Option<Fallback> {
+    pub fn find_fallback(self, region: Option<&str>) -> Option<Fallback> {
         let mut outcomes = self.outcomes();
         outcomes.find_map(|(regions, outcome)| match outcome {
             RegionalOutcome::Fallback(fallback)
@@ -268,7 +268,7 @@ impl<'s, 't> MapCell<'s, '_, 't> {
     }
 
     /// Returns the provider image in each of the map's regions.
-    pub(crate) fn list_by_region(self) -> Vec<Lookup<'t>> {
+    pub fn list_by_region(self) -> Vec<Lookup<'t>> {
         let mut lookups = self.slice.look_up(self.answer.class);
         if !self.slice.catalog.is_regional() {
             lookups = vec![lookups.swap_remove(0); self.slice.regions.len()];
@@ -282,7 +282,7 @@ impl<'s, 't> MapCell<'s, '_, 't> {
     }
 
     /// Returns the distinct provider images and failures, each with its regions.
-    pub(crate) fn images(self) -> &'s [InRegions<'t, 't>] {
+    pub fn images(self) -> &'s [InRegions<'t, 't>] {
         self.answer.images.get_or_init(|| {
             let regions = &self.slice.regions;
             if let [RegionalOutcome::Missing(reason)] = self.answer.outcomes.as_slice() {

@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::grouping::group_by_key;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+
+use crate::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, SelectionOutcome, choose_flavor, traits,
 };
-use crate::gardener::matching::{
+use crate::matching::{
     IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, PairVerdict,
 };
 
@@ -17,7 +18,7 @@ use crate::gardener::matching::{
 type VersionLine<'m, 't> = Vec<(Version<'t>, &'m IndexedImageVersion<'m, 't>)>;
 
 /// Finds the version that another one follows.
-pub(crate) struct Succession<'m, 't> {
+pub struct Succession<'m, 't> {
     /// The defined capability values in lowercase.
     values: BTreeSet<String>,
     lines: HashMap<(&'t str, BTreeSet<String>), VersionLine<'m, 't>>,
@@ -25,7 +26,7 @@ pub(crate) struct Succession<'m, 't> {
 
 impl<'m, 't> Succession<'m, 't> {
     /// The `candidates` may belong to another revision of the matcher's profile.
-    pub(crate) fn new(
+    pub fn new(
         matcher: &Matcher<'_, 't>,
         candidates: impl Iterator<Item = &'m IndexedImageVersion<'m, 't>>,
     ) -> Self {
@@ -45,7 +46,7 @@ impl<'m, 't> Succession<'m, 't> {
 
     /// Returns the highest lower version. One whose suffix names other hardware, such as `-gen2`, does
     /// not count.
-    pub(crate) fn find_predecessor(
+    pub fn find_predecessor(
         &self,
         version: &IndexedImageVersion<'_, 't>,
     ) -> Option<&'m IndexedImageVersion<'m, 't>> {
@@ -58,17 +59,14 @@ impl<'m, 't> Succession<'m, 't> {
 }
 
 /// Whether two versions have the same major number.
-pub(crate) fn have_same_major(
-    a: &IndexedImageVersion<'_, '_>,
-    b: &IndexedImageVersion<'_, '_>,
-) -> bool {
+pub fn have_same_major(a: &IndexedImageVersion<'_, '_>, b: &IndexedImageVersion<'_, '_>) -> bool {
     let major = |version: &str| Version::parse(version).map(|number| number.major);
     major(*a.version.version()) == major(*b.version.version())
 }
 
 /// Machine types that get another result in a version than in its predecessor.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct FlavorTransition {
+pub struct FlavorTransition {
     /// The name of their flavor in the predecessor. `None` if they cannot run it.
     pub from: Option<String>,
     /// The same for the version.
@@ -77,7 +75,7 @@ pub(crate) struct FlavorTransition {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum TransitionCause {
+pub enum TransitionCause {
     /// The version lacks their flavor.
     MissingFlavor,
     /// The flavor at this index no longer restricts a capability, and so claims further machine types.
@@ -89,7 +87,7 @@ pub(crate) enum TransitionCause {
 }
 
 /// Follows the flavors of one version to another one.
-pub(crate) struct FlavorPairing<'t> {
+pub struct FlavorPairing<'t> {
     /// The flavors of the earlier version, in the layout of the later one.
     pub rows: Vec<CapabilityRow<'t>>,
     /// For each of them, the index of the flavor that stands for it in the later version.
@@ -100,7 +98,7 @@ pub(crate) struct FlavorPairing<'t> {
 impl<'t> FlavorPairing<'t> {
     /// Pairs equal flavors, and then those of one architecture that differ in one capability. `earlier`
     /// may belong to another revision of the profile, which defines the `ignored` capabilities differently.
-    pub(crate) fn new(
+    pub fn new(
         matcher: &Matcher<'_, 't>,
         earlier: &IndexedImageVersion<'_, 't>,
         later: &IndexedImageVersion<'_, 't>,
@@ -134,7 +132,7 @@ impl<'t> FlavorPairing<'t> {
 
     /// Whether a machine type that gets flavor `old` in the earlier version and `new` in the `later`
     /// one still gets the same build, as far as the capabilities tell.
-    pub(crate) fn is_same_build(
+    pub fn is_same_build(
         &self,
         layout: &BitLayout<'t>,
         machine: &CapabilityRow<'t>,
@@ -154,7 +152,7 @@ impl<'t> FlavorPairing<'t> {
     }
 
     /// Returns the earlier flavor that a later one stands for.
-    pub(crate) fn find_origin(&self, later: usize) -> Option<usize> {
+    pub fn find_origin(&self, later: usize) -> Option<usize> {
         self.counterparts.iter().position(|counterpart| *counterpart == Some(later))
     }
 }
@@ -187,7 +185,7 @@ struct VersionComparison<'c, 't> {
 
 /// Returns the differences, each with its classes of usable machine types. Machine types that only gain
 /// a flavor of their own are left out, and so are ties, which are errors.
-pub(crate) fn compare_with_predecessor<'t>(
+pub fn compare_with_predecessor<'t>(
     matcher: &Matcher<'_, 't>,
     predecessor: &IndexedImageVersion<'_, 't>,
     version: &IndexedImageVersion<'_, 't>,

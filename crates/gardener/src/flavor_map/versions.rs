@@ -1,11 +1,12 @@
 //! Finds out why a request for a version has no result.
 
-use crate::base::model::version::Version;
-use crate::gardener::matching::{Matcher, VersionPrefix};
+use cpcap_base::model::version::Version;
+
+use crate::matching::{Matcher, VersionPrefix};
 
 /// Why a pool that gives no exact version gets no default from an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NoDefaultVersion {
+pub enum NoDefaultVersion {
     /// No version has the requested prefix, so the hardware plays no part.
     Absent,
     Incompatible,
@@ -15,12 +16,7 @@ pub(crate) enum NoDefaultVersion {
 
 impl NoDefaultVersion {
     /// Explains a `DefaultFault::NoCandidate`. `prefix` is empty if the pool gives no version.
-    pub(crate) fn new(
-        matcher: &Matcher<'_, '_>,
-        image: &str,
-        prefix: &str,
-        previews: usize,
-    ) -> Self {
+    pub fn new(matcher: &Matcher<'_, '_>, image: &str, prefix: &str, previews: usize) -> Self {
         if previews > 0 {
             Self::OnlyPreviews
         } else if prefix.is_empty() || has_version_with_prefix(matcher, image, prefix) {

@@ -17,21 +17,21 @@
 
 use std::sync::Arc;
 
+use cpcap_base::hardware_words::ACCELERATION;
+use cpcap_base::model::schema::extensions::azure;
 use foldhash::HashMap;
 
 use super::images::{ImageDescription, ImageFact, ImageIndex};
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::{Authority, Hardware, HardwareIndex};
-use crate::base::hardware_words::ACCELERATION;
-use crate::base::model::schema::extensions::azure;
-use crate::gardener::capability::{ARCHITECTURES, declared_values};
-use crate::gardener::matching::{IndexedMachineType, Matcher};
-use crate::gardener::provider::azure::BASIC;
-use crate::gardener::provider::machine_names::MachineName;
+use crate::capability::{ARCHITECTURES, declared_values};
+use crate::matching::{IndexedMachineType, Matcher};
+use crate::provider::azure::BASIC;
+use crate::provider::machine_names::MachineName;
 
 /// The values of a property that a machine type has and lacks. Nothing is known about other values.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct MachineFact {
+pub struct MachineFact {
     pub property: Property,
     pub supported: Vec<String>,
     lacking: Vec<String>,
@@ -41,14 +41,14 @@ pub(crate) struct MachineFact {
 
 /// A property of which a machine type and an image share no value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct ImageConflict {
+pub struct ImageConflict {
     pub machine: MachineFact,
     pub image: ImageFact,
 }
 
 /// The default describes hardware of which nothing is known.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct BootLimits {
+pub struct BootLimits {
     /// Only those that rule out a value. The architecture is here if the profile declares another.
     pub facts: Vec<MachineFact>,
     pub lacks_premium_storage: bool,
@@ -58,7 +58,7 @@ pub(crate) struct BootLimits {
 
 /// The facts about the machine types and images of a profile.
 #[derive(Debug)]
-pub(crate) struct BootIndex {
+pub struct BootIndex {
     /// The distinct limits, starting with the default.
     limits: Vec<BootLimits>,
     /// The position of each machine type's limits, unless it is the default.
@@ -71,7 +71,7 @@ pub(crate) struct BootIndex {
 }
 
 impl BootIndex {
-    pub(crate) fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
+    pub fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
         let images = index.index_images(matcher.profile(), matcher.profile());
         let mut limits = vec![BootLimits::default()];
         let machines = matcher.machines().iter();
@@ -88,7 +88,7 @@ impl BootIndex {
 
     /// Returns the index of a merged child. Only its own machine types are examined, unless it
     /// changes what is known about the others.
-    pub(crate) fn extend(&self, child: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
+    pub fn extend(&self, child: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
         let images = index.index_images(child.profile(), child.profile());
         let catalogs = index.name_catalogs();
         if images.meanings != self.images.meanings || catalogs != self.catalogs {
@@ -107,13 +107,13 @@ impl BootIndex {
     }
 
     /// Returns a number that machine types with equal limits share.
-    pub(crate) fn group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
+    pub fn group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
         let name = *machine.machine_type.name;
         let own = if machine.is_inherited() { None } else { self.own_groups.get(name) };
         own.or_else(|| self.groups.get(name)).copied().unwrap_or_default()
     }
 
-    pub(crate) fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> &BootLimits {
+    pub fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> &BootLimits {
         self.group_limits(self.group(machine))
     }
 
@@ -135,7 +135,7 @@ impl BootIndex {
     }
 
     /// Returns the first property of which an image has only values that a machine type lacks.
-    pub(crate) fn find_conflict(
+    pub fn find_conflict(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         image: &[ImageFact],
@@ -225,7 +225,7 @@ impl MachineFact {
 impl ImageConflict {
     /// Whether only the name of the provider image is at odds with the profile. The rules and the
     /// risk for a wrong architecture report that.
-    pub(crate) fn is_misnamed_image(&self) -> bool {
+    pub fn is_misnamed_image(&self) -> bool {
         self.machine.property == Property::Architecture && self.machine.authority.is_none()
     }
 }

@@ -1,28 +1,29 @@
 //! Finds the columns of a catalog that say nothing about a profile, because most of their cells are
 //! implausible, are not understood or contradict it.
 
+use cpcap_base::hardware_words::PROCESSOR;
+use cpcap_base::machine_catalog::{CapabilityMapping, MachineCatalog, MachineFacts};
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+
 use super::evidence::{SizeEvidence, weigh_size};
 use super::mapping::is_understood;
 use super::plausibility::MachineSizes;
 use super::{Hardware, HardwareIndex, Size};
-use crate::base::hardware_words::PROCESSOR;
-use crate::base::machine_catalog::{CapabilityMapping, MachineCatalog, MachineFacts};
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::{ARCHITECTURES, declared_values};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::capability::{ARCHITECTURES, declared_values};
+use crate::merge::DEFAULT_ARCHITECTURE;
 
 /// With fewer machine types, the profile is as likely to be wrong as the spreadsheet.
 const MIN_COMPARED_TYPES: usize = 5;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ColumnSubject {
+pub enum ColumnSubject {
     Size(Size),
     /// The architecture or a capability, by its key in [`MachineFacts::features`].
     Feature(String),
 }
 
 /// A column that is wrong for most machine types of a profile.
-pub(crate) struct IgnoredColumn<'c> {
+pub struct IgnoredColumn<'c> {
     pub catalog: &'c MachineCatalog,
     pub subject: ColumnSubject,
     /// Whether its values are implausible, rather than only different.
@@ -41,7 +42,7 @@ enum CellVerdict {
 }
 
 impl ColumnSubject {
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         match self {
             Self::Size(size) => size.field(),
             Self::Feature(name) => name,
@@ -60,7 +61,7 @@ impl ColumnSubject {
 
 /// Whether most cells of a column are not understood. The others then match only by chance, like
 /// the `v2` among the versions of Azure's series. `meanings` are the values that profiles define.
-pub(crate) fn has_mostly_unknown_cells(
+pub fn has_mostly_unknown_cells(
     catalog: &MachineCatalog,
     feature: &str,
     meanings: &[&str],

@@ -1,18 +1,19 @@
 //! Decides what a machine type claims, but its hardware does not have.
 
+use cpcap_base::model::cloudprofile::MachineType;
+
 use super::size_verdicts::SizeVerdict;
 use super::{Authority, Hardware, Size};
-use crate::base::model::cloudprofile::MachineType;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
+use crate::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
 
-pub(crate) enum Contradiction<'c> {
+pub enum Contradiction<'c> {
     Architecture { claimed: &'c str, actual: &'c str },
     Size(Size, SizeVerdict),
     Capability(WrongValues<'c>),
 }
 
 /// A capability of which a machine type claims too much, explicitly or by omitting it.
-pub(crate) struct WrongValues<'c> {
+pub struct WrongValues<'c> {
     pub capability: &'c str,
     /// The claimed values that the hardware lacks. Never empty.
     pub wrong: Vec<&'c str>,
@@ -24,7 +25,7 @@ pub(crate) struct WrongValues<'c> {
 
 impl Hardware<'_> {
     /// Lists what `authority` contradicts. `architecture` is that of the machine type after defaulting.
-    pub(crate) fn list_contradictions<'c>(
+    pub fn list_contradictions<'c>(
         &'c self,
         machine_type: &'c MachineType<'c>,
         architecture: Option<&'c str>,

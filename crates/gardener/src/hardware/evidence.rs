@@ -1,11 +1,12 @@
 //! Decides how far a catalog is believed. It can list another cloud, or have a wrong unit.
 
+use cpcap_base::machine_catalog::{MachineCatalog, MachineFacts};
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_base::model::schema::extensions::{openstack, stackit};
+
 use super::Size;
 use super::plausibility::MachineSizes;
-use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::model::schema::extensions::{openstack, stackit};
-use crate::gardener::provider;
+use crate::provider;
 
 /// A wrong unit or separator changes a number by a factor of about 1,000. Two numbers this far apart
 /// are not two opinions about one size.
@@ -25,7 +26,7 @@ pub(super) enum Relevance {
 /// What the values that a catalog has for a size say about a machine type. Values are in the unit of
 /// the catalog.
 #[derive(Clone, Copy)]
-pub(crate) enum SizeEvidence {
+pub enum SizeEvidence {
     Confirms(u64),
     /// The profile has the same value, but no machine does.
     SharesImplausible(u64),

@@ -13,20 +13,21 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::hardware_words::split_words;
+use cpcap_base::machine_catalog::CapabilityMapping;
+use cpcap_base::model::cloudprofile::{Capabilities, CloudProfile, MachineImageVersion};
+use cpcap_base::model::cursor::Spanned;
+
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::published::find_published_generation;
-use crate::base::hardware_words::split_words;
-use crate::base::machine_catalog::CapabilityMapping;
-use crate::base::model::cloudprofile::{Capabilities, CloudProfile, MachineImageVersion};
-use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::ProviderImages;
-use crate::gardener::provider::lookup::shared_names::list_shared_names;
+use crate::capability::{ARCHITECTURE, declared_values};
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::provider::config::ProviderImages;
+use crate::provider::lookup::shared_names::list_shared_names;
 
 /// What shows a property of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum ImageEvidence {
+pub enum ImageEvidence {
     Reference,
     Flavor,
     /// A release manifest.
@@ -45,14 +46,14 @@ pub(crate) enum ImageEvidence {
 
 /// The values of a property that an image supports.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct ImageFact {
+pub struct ImageFact {
     pub property: Property,
     pub values: Vec<String>,
     pub evidence: ImageEvidence,
 }
 
 /// What a profile says about one flavor, or about a legacy version in one architecture.
-pub(crate) struct ImageDescription<'d> {
+pub struct ImageDescription<'d> {
     pub image: &'d str,
     pub version: &'d str,
     /// `None` unless there is exactly one.
@@ -66,7 +67,7 @@ pub(crate) struct ImageDescription<'d> {
 
 /// Reads the facts about the images of one profile.
 #[derive(Debug)]
-pub(crate) struct ImageIndex {
+pub struct ImageIndex {
     pub meanings: Vec<CapabilityMeaning>,
     provider: String,
     /// The generation in the name of each amd64 version, by the other words of its image and version.
@@ -77,7 +78,7 @@ pub(crate) struct ImageIndex {
 impl ImageIndex {
     /// `root` defines the capabilities, and `profile` has the images. They differ for a child that is not
     /// merged. `configured` says what capabilities mean if their names do not.
-    pub(crate) fn new(
+    pub fn new(
         root: &CloudProfile<'_>,
         profile: &CloudProfile<'_>,
         configured: &[CapabilityMapping],
@@ -111,12 +112,12 @@ impl ImageIndex {
         Self { meanings, provider: provider.to_owned(), variants }
     }
 
-    pub(crate) fn find_meaning(&self, property: &Property) -> Option<&CapabilityMeaning> {
+    pub fn find_meaning(&self, property: &Property) -> Option<&CapabilityMeaning> {
         self.meanings.iter().find(|meaning| meaning.property == *property)
     }
 
     /// Returns at most one fact for each property.
-    pub(crate) fn list_facts(&self, image: &ImageDescription<'_>) -> Vec<ImageFact> {
+    pub fn list_facts(&self, image: &ImageDescription<'_>) -> Vec<ImageFact> {
         self.select_facts(image, &|_| true)
     }
 

@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::base::hardware_words::{FEATURES, Feature, GENERATION};
-use crate::base::machine_catalog::{CapabilityMapping, MachineCatalog};
-use crate::base::model::spelling::near_miss;
+use cpcap_base::hardware_words::{FEATURES, Feature, GENERATION};
+use cpcap_base::machine_catalog::{CapabilityMapping, MachineCatalog};
+use cpcap_base::model::spelling::near_miss;
 
 pub(super) fn recognize(
     name: &str,
@@ -65,7 +65,7 @@ pub(super) fn is_same_value(first: &str, second: &str) -> bool {
 }
 
 /// How a value in a catalog relates to the values that profiles define.
-pub(crate) enum ListedValue<'m> {
+pub enum ListedValue<'m> {
     /// A profile defines it, or it belongs to the feature that the column describes.
     Known,
     /// It is a typo of this value.
@@ -76,17 +76,13 @@ pub(crate) enum ListedValue<'m> {
 }
 
 impl ListedValue<'_> {
-    pub(crate) fn is_understood(&self) -> bool {
+    pub fn is_understood(&self) -> bool {
         matches!(self, Self::Known | Self::OtherModel)
     }
 }
 
 /// `meanings` are the values of `feature` that profiles define.
-pub(crate) fn read_listed_value<'m>(
-    value: &str,
-    feature: &str,
-    meanings: &[&'m str],
-) -> ListedValue<'m> {
+pub fn read_listed_value<'m>(value: &str, feature: &str, meanings: &[&'m str]) -> ListedValue<'m> {
     let known = list_known_values(feature, meanings);
     if known.iter().any(|known| is_same_value(value, known)) {
         return ListedValue::Known;

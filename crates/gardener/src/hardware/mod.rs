@@ -16,33 +16,34 @@ mod published;
 mod size_verdicts;
 mod sizes;
 
-use self::evidence::{Relevance, assess_relevance};
-use crate::base::hardware_words::{FEATURES, PROCESSOR};
-use crate::base::machine_catalog::{
+use cpcap_base::hardware_words::{FEATURES, PROCESSOR};
+use cpcap_base::machine_catalog::{
     CapabilityMapping, MachineCatalog, MachineCatalogs, MachineFacts,
 };
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::provider::machine_names::MachineName;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
 
-pub(crate) use boot::{BootIndex, BootLimits, ImageConflict};
-pub(crate) use columns::{ColumnSubject, IgnoredColumn, has_mostly_unknown_cells};
-pub(crate) use contradictions::{Contradiction, WrongValues};
-pub(crate) use evidence::SizeEvidence;
-pub(crate) use images::{ImageDescription, ImageEvidence, ImageFact, ImageIndex};
-pub(crate) use mapping::{ListedValue, read_listed_value};
-pub(crate) use plausibility::MachineSizes;
-pub(crate) use properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
-pub(crate) use size_verdicts::SizeVerdict;
-pub(crate) use sizes::Size;
+use self::evidence::{Relevance, assess_relevance};
+use crate::provider::machine_names::MachineName;
+
+pub use boot::{BootIndex, BootLimits, ImageConflict};
+pub use columns::{ColumnSubject, IgnoredColumn, has_mostly_unknown_cells};
+pub use contradictions::{Contradiction, WrongValues};
+pub use evidence::SizeEvidence;
+pub use images::{ImageDescription, ImageEvidence, ImageFact, ImageIndex};
+pub use mapping::{ListedValue, read_listed_value};
+pub use plausibility::MachineSizes;
+pub use properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
+pub use size_verdicts::SizeVerdict;
+pub use sizes::Size;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Authority {
+pub enum Authority {
     Catalog,
     Name,
 }
 
 /// The sources of facts about the machine types of one profile.
-pub(crate) struct HardwareIndex<'c> {
+pub struct HardwareIndex<'c> {
     provider: &'c str,
     pub catalogs: Vec<&'c MachineCatalog>,
     /// The catalogs that share a few names with the profile, but seem to list another cloud.
@@ -56,7 +57,7 @@ pub(crate) struct HardwareIndex<'c> {
 }
 
 /// The facts about one machine type.
-pub(crate) struct Hardware<'h> {
+pub struct Hardware<'h> {
     name: MachineName<'h>,
     /// `None` if no catalog has the type.
     listed: Option<MachineFacts>,
@@ -64,19 +65,19 @@ pub(crate) struct Hardware<'h> {
 }
 
 /// The values of a capability that a machine type has and lacks. Other values are not verified.
-pub(crate) struct SupportedValues<'h> {
+pub struct SupportedValues<'h> {
     pub authority: Authority,
     pub supported: Vec<&'h str>,
     pub lacking: Vec<&'h str>,
 }
 
 impl<'c> HardwareIndex<'c> {
-    pub(crate) fn new(profile: &CloudProfile<'c>, catalogs: Option<&'c MachineCatalogs>) -> Self {
+    pub fn new(profile: &CloudProfile<'c>, catalogs: Option<&'c MachineCatalogs>) -> Self {
         Self::for_child(profile, profile, catalogs)
     }
 
     /// Also uses the catalogs that describe only the machine types which `child` adds to `profile`.
-    pub(crate) fn for_child(
+    pub fn for_child(
         profile: &CloudProfile<'c>,
         child: &CloudProfile<'_>,
         catalogs: Option<&'c MachineCatalogs>,
@@ -85,7 +86,7 @@ impl<'c> HardwareIndex<'c> {
     }
 
     /// Also uses a catalog that names no other cloud, and has only types that the profile lacks so far.
-    pub(crate) fn for_new_types(
+    pub fn for_new_types(
         profile: &CloudProfile<'c>,
         catalogs: Option<&'c MachineCatalogs>,
     ) -> Self {
@@ -138,11 +139,7 @@ impl<'c> HardwareIndex<'c> {
     }
 
     /// Adds a capability that the profile does not define yet.
-    pub(crate) fn add_capability<'v>(
-        &mut self,
-        name: &str,
-        values: impl IntoIterator<Item = &'v str>,
-    ) {
+    pub fn add_capability<'v>(&mut self, name: &str, values: impl IntoIterator<Item = &'v str>) {
         self.add_mapping(name, values);
         self.unknown_columns = self.find_unknown_columns();
     }
@@ -194,19 +191,19 @@ impl<'c> HardwareIndex<'c> {
             .map(|column| &column.subject)
     }
 
-    pub(crate) fn find_mapping(&self, capability: &str) -> Option<&CapabilityMapping> {
+    pub fn find_mapping(&self, capability: &str) -> Option<&CapabilityMapping> {
         self.mappings.iter().find(|mapping| mapping.capability == capability)
     }
 
     /// Whether a catalog has the capability for any machine type.
-    pub(crate) fn lists_capability(&self, capability: &str) -> bool {
+    pub fn lists_capability(&self, capability: &str) -> bool {
         let feature = self.find_mapping(capability).map(|mapping| mapping.feature.as_str());
         let feature = feature.or((capability == PROCESSOR.name).then_some(capability));
         feature.is_some_and(|feature| self.lists_feature(feature))
     }
 
     /// Whether a catalog has the feature in a column that is not ignored.
-    pub(crate) fn lists_feature(&self, feature: &str) -> bool {
+    pub fn lists_feature(&self, feature: &str) -> bool {
         self.catalogs.iter().any(|catalog| {
             catalog.features.contains(feature)
                 && !self.is_unknown_column(catalog, feature)
@@ -214,7 +211,7 @@ impl<'c> HardwareIndex<'c> {
         })
     }
 
-    pub(crate) fn look_up<'h>(&'h self, name: &'h str) -> Hardware<'h> {
+    pub fn look_up<'h>(&'h self, name: &'h str) -> Hardware<'h> {
         let mut listed: Option<MachineFacts> = None;
         for facts in self.catalogs.iter().filter_map(|catalog| self.read_row(catalog, name)) {
             listed.get_or_insert_default().merge(&facts);
@@ -243,33 +240,29 @@ impl<'c> HardwareIndex<'c> {
     }
 
     /// See [`ImageIndex::new`].
-    pub(crate) fn index_images(
-        &self,
-        root: &CloudProfile<'_>,
-        profile: &CloudProfile<'_>,
-    ) -> ImageIndex {
+    pub fn index_images(&self, root: &CloudProfile<'_>, profile: &CloudProfile<'_>) -> ImageIndex {
         ImageIndex::new(root, profile, self.configured)
     }
 
     /// Whether there is a catalog, but it lacks the machine type.
-    pub(crate) fn is_unlisted(&self, name: &str) -> bool {
+    pub fn is_unlisted(&self, name: &str) -> bool {
         !self.catalogs.is_empty()
             && self.catalogs.iter().all(|catalog| !catalog.types.contains_key(name))
     }
 
-    pub(crate) fn name_catalogs(&self) -> String {
+    pub fn name_catalogs(&self) -> String {
         self.catalogs.iter().map(|catalog| catalog.name.as_str()).collect::<Vec<_>>().join(", ")
     }
 }
 
 impl<'h> Hardware<'h> {
     /// Returns what the catalog has for a feature.
-    pub(crate) fn listed_values(&self, feature: &str) -> Option<&[String]> {
+    pub fn listed_values(&self, feature: &str) -> Option<&[String]> {
         self.listed.as_ref()?.features.get(feature).map(Vec::as_slice)
     }
 
     /// Returns the architecture that the catalog or the name gives.
-    pub(crate) fn architecture(&self) -> Option<&'static str> {
+    pub fn architecture(&self) -> Option<&'static str> {
         match self.listed_values(PROCESSOR.name) {
             Some([only]) => PROCESSOR.normalize(only),
             _ => self.read_name(&Property::Architecture),
@@ -277,7 +270,7 @@ impl<'h> Hardware<'h> {
     }
 
     /// Whether the catalog or the name rules out a value of a property.
-    pub(crate) fn is_restricted(&self, row: &BootProperty) -> bool {
+    pub fn is_restricted(&self, row: &BootProperty) -> bool {
         match self.listed_values(row.feature.name) {
             Some(values) => values.len() < row.feature.values.len(),
             None => self.read_name(&row.property).is_some(),
@@ -285,14 +278,14 @@ impl<'h> Hardware<'h> {
     }
 
     /// Whether the catalog gives a capability, which may be the architecture.
-    pub(crate) fn is_listed_with(&self, capability: &str) -> bool {
+    pub fn is_listed_with(&self, capability: &str) -> bool {
         match self.capability(capability) {
             Some(values) => values.authority == Authority::Catalog,
             None => capability == PROCESSOR.name && self.listed_values(capability).is_some(),
         }
     }
 
-    pub(crate) fn capability(&self, name: &str) -> Option<SupportedValues<'h>> {
+    pub fn capability(&self, name: &str) -> Option<SupportedValues<'h>> {
         let mapping = self.mappings.iter().find(|mapping| mapping.capability == name)?;
         let (authority, actual) = match self.listed_values(&mapping.feature) {
             Some(values) => (Authority::Catalog, values.iter().map(String::as_str).collect()),

@@ -1,14 +1,15 @@
 //! The facts that a new machine type is written with. Unlike a verification, which can skip what it
 //! does not know, these are complete or absent: an omitted capability would claim every value.
 
+use cpcap_base::hardware_words::{ACCELERATION, HOST_TYPE, METAL};
+
 use super::{Hardware, Size};
-use crate::base::hardware_words::{ACCELERATION, HOST_TYPE, METAL};
-use crate::gardener::provider::azure::ACCELERATED;
-use crate::gardener::provider::machine_names::NamedGpus;
+use crate::provider::azure::ACCELERATED;
+use crate::provider::machine_names::NamedGpus;
 
 impl Hardware<'_> {
     /// Returns a size as a quantity, unless the catalog and the name leave it open.
-    pub(crate) fn determine_size(&self, size: Size) -> Option<String> {
+    pub fn determine_size(&self, size: Size) -> Option<String> {
         let listed = match size.list(self.listed.as_ref()?) {
             [only] => Some(*only),
             [] => None,
@@ -33,13 +34,13 @@ impl Hardware<'_> {
         Some(size.format(value))
     }
 
-    pub(crate) fn determine_architecture(&self) -> Option<&'static str> {
+    pub fn determine_architecture(&self) -> Option<&'static str> {
         self.architecture().or_else(|| self.name.default_architecture())
     }
 
     /// Returns those of the `defined` values of a capability that the type has. A value that neither
     /// the catalog nor the name decides is taken from `similar`, or else makes the result `None`.
-    pub(crate) fn determine_values<'d>(
+    pub fn determine_values<'d>(
         &self,
         capability: &str,
         defined: &[&'d str],
@@ -74,7 +75,7 @@ impl Hardware<'_> {
     }
 
     /// Whether the catalog gives the type Azure's accelerated networking.
-    pub(crate) fn determine_acceleration(&self) -> Option<bool> {
+    pub fn determine_acceleration(&self) -> Option<bool> {
         let values = self.listed_values(ACCELERATION.name)?;
         Some(values.iter().any(|value| ACCELERATION.normalize(value) == Some(ACCELERATED)))
     }

@@ -1,7 +1,8 @@
 //! The sizes that real machines have.
 
+use cpcap_base::model::cloudprofile::MachineType;
+
 use super::sizes::{NANOS, Size};
-use crate::base::model::cloudprofile::MachineType;
 
 /// The limits are at least a factor of two beyond what the large clouds sell.
 const MIN_CPU_NANOS: i128 = NANOS / 10;
@@ -14,7 +15,7 @@ const USUAL_MEMORY_PER_CPU: std::ops::RangeInclusive<i128> = (256 << 20)..=(64 <
 
 /// The sizes of a machine, each in billionths of a CPU, a byte or a GPU. `None` is unknown.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct MachineSizes {
+pub struct MachineSizes {
     cpu: Option<i128>,
     memory: Option<i128>,
     gpu: Option<i128>,
@@ -22,7 +23,7 @@ pub(crate) struct MachineSizes {
 
 impl MachineSizes {
     /// Returns `None` if the CPUs or the memory are missing, empty or negative.
-    pub(crate) fn read(machine_type: &MachineType<'_>) -> Option<Self> {
+    pub fn read(machine_type: &MachineType<'_>) -> Option<Self> {
         let read = |size: Size| {
             let quantity = size.read(machine_type).as_ref().filter(|value| value.has_digits())?;
             quantity.nano_units().filter(|nanos| *nanos >= 0)
@@ -53,7 +54,7 @@ impl MachineSizes {
     }
 
     /// Returns a size that no machine has, alone or beside the number of CPUs.
-    pub(crate) fn find_implausible(self) -> Option<Size> {
+    pub fn find_implausible(self) -> Option<Size> {
         let range = MIN_MEMORY_PER_CPU..=MAX_MEMORY_PER_CPU;
         let has_too_many_gpus =
             |(gpu, cpu): (i128, i128)| gpu > (cpu / NANOS + MAX_GPUS_ABOVE_CPUS) * NANOS;

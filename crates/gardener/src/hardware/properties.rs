@@ -1,14 +1,15 @@
 //! The properties on which a machine type and an image must agree.
 
-use super::mapping::recognize;
-use crate::base::hardware_words::{
+use cpcap_base::hardware_words::{
     AZURE_GENERATION_KEYWORDS, BOOT_MODE, Feature, GENERATION, HOST_TYPE, PROCESSOR, STORAGE,
 };
-use crate::base::machine_catalog::CapabilityMapping;
-use crate::base::model::schema::extensions::azure;
+use cpcap_base::machine_catalog::CapabilityMapping;
+use cpcap_base::model::schema::extensions::azure;
+
+use super::mapping::recognize;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Property {
+pub enum Property {
     Architecture,
     Generation,
     BootMode,
@@ -19,7 +20,7 @@ pub(crate) enum Property {
 }
 
 /// A property that decides whether an image boots. Values have the usual spelling of the feature.
-pub(crate) struct BootProperty {
+pub struct BootProperty {
     pub property: Property,
     pub feature: &'static Feature,
     /// Whether an image always has exactly one value. Only then does a name that mentions one value
@@ -32,7 +33,7 @@ pub(crate) struct BootProperty {
     pub of_arm: Option<&'static str>,
 }
 
-pub(crate) static BOOT_PROPERTIES: [BootProperty; 5] = [
+pub static BOOT_PROPERTIES: [BootProperty; 5] = [
     BootProperty {
         property: Property::Architecture,
         feature: &PROCESSOR,
@@ -72,7 +73,7 @@ pub(crate) static BOOT_PROPERTIES: [BootProperty; 5] = [
 
 impl BootProperty {
     /// Returns the value that a word in the name of one of a provider's images means.
-    pub(crate) fn read_keyword(&self, provider: &str, word: &str) -> Option<&'static str> {
+    pub fn read_keyword(&self, provider: &str, word: &str) -> Option<&'static str> {
         self.feature.read_keyword(word).or_else(|| {
             let mut synonyms = self.list_synonyms(provider).iter();
             synonyms
@@ -82,7 +83,7 @@ impl BootProperty {
     }
 
     /// Returns the keywords that only this provider has, each with its value.
-    pub(crate) fn list_synonyms(&self, provider: &str) -> &'static [(&'static str, &'static str)] {
+    pub fn list_synonyms(&self, provider: &str) -> &'static [(&'static str, &'static str)] {
         if matches!(self.property, Property::Generation) && provider == azure::NAME {
             &AZURE_GENERATION_KEYWORDS
         } else {
@@ -91,21 +92,21 @@ impl BootProperty {
     }
 
     /// Returns the property that has all of these values.
-    pub(crate) fn for_values(values: &[String]) -> Option<&'static Self> {
+    pub fn for_values(values: &[String]) -> Option<&'static Self> {
         BOOT_PROPERTIES
             .iter()
             .find(|row| values.iter().all(|value| row.feature.normalize(value).is_some()))
     }
 
     /// Returns the argument of `--capability` that defines it, with the newer value first.
-    pub(crate) fn format_option(&self) -> String {
+    pub fn format_option(&self) -> String {
         format!("{}={}", self.feature.name, self.feature.list_values().join(","))
     }
 }
 
 /// What a capability of a profile describes.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct CapabilityMeaning {
+pub struct CapabilityMeaning {
     pub capability: String,
     pub property: Property,
     /// Each value of the capability whose meaning is known, with the value of the property.
@@ -114,7 +115,7 @@ pub(crate) struct CapabilityMeaning {
 
 impl CapabilityMeaning {
     /// `configured` says what capabilities mean if their names and values do not.
-    pub(crate) fn new(name: &str, values: &[&str], configured: &[CapabilityMapping]) -> Self {
+    pub fn new(name: &str, values: &[&str], configured: &[CapabilityMapping]) -> Self {
         let mapping = recognize(name, values, configured, &[]);
         let find_row = |mapping: CapabilityMapping| {
             let row = BOOT_PROPERTIES.iter().find(|row| row.feature.name == mapping.feature)?;
@@ -130,21 +131,21 @@ impl CapabilityMeaning {
         Self { capability: name.to_owned(), property, values }
     }
 
-    pub(crate) fn find_row(&self) -> Option<&'static BootProperty> {
+    pub fn find_row(&self) -> Option<&'static BootProperty> {
         BOOT_PROPERTIES.iter().find(|row| row.property == self.property)
     }
 
-    pub(crate) fn decides_boot(&self) -> bool {
+    pub fn decides_boot(&self) -> bool {
         !matches!(self.property, Property::Other(_))
     }
 
     /// Translates a value of the capability.
-    pub(crate) fn translate(&self, value: &str) -> Option<String> {
+    pub fn translate(&self, value: &str) -> Option<String> {
         self.values.iter().find(|(defined, _)| defined == value).map(|(_, meaning)| meaning.clone())
     }
 
     /// Returns the values of the capability that stand for `meanings`, in definition order.
-    pub(crate) fn list_values(&self, meanings: &[String]) -> Vec<String> {
+    pub fn list_values(&self, meanings: &[String]) -> Vec<String> {
         let matching = self.values.iter().filter(|(_, meaning)| meanings.contains(meaning));
         matching.map(|(value, _)| value.clone()).collect()
     }

@@ -1,6 +1,6 @@
 //! What publishers state about the images that they publish under fixed names.
 
-use crate::base::hardware_words::{GEN1, GEN2};
+use cpcap_base::hardware_words::{GEN1, GEN2};
 
 const COMMUNITY_GALLERIES: &str = "/communitygalleries/";
 

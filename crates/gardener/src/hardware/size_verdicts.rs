@@ -1,13 +1,14 @@
 //! Verifies the CPUs, memory and GPUs of a machine type.
 
+use cpcap_base::model::cloudprofile::MachineType;
+
 use super::evidence::{SizeEvidence, weigh_size};
 use super::plausibility::MachineSizes;
 use super::{Authority, Hardware, Size};
-use crate::base::model::cloudprofile::MachineType;
-use crate::gardener::provider::machine_names::NamedGpus;
+use crate::provider::machine_names::NamedGpus;
 
 /// The comparison of one size with the hardware.
-pub(crate) struct SizeVerdict {
+pub struct SizeVerdict {
     pub authority: Authority,
     pub is_right: bool,
     /// The hardware's quantity. `None` means at least one.
@@ -18,7 +19,7 @@ pub(crate) struct SizeVerdict {
 
 impl Hardware<'_> {
     /// Returns `None` if no catalog gives the size.
-    pub(crate) fn weigh_listed_size(
+    pub fn weigh_listed_size(
         &self,
         size: Size,
         machine_type: &MachineType<'_>,
@@ -27,11 +28,7 @@ impl Hardware<'_> {
     }
 
     /// Returns `None` if neither the catalog nor the name gives the size. An omitted size is zero.
-    pub(crate) fn verify_size(
-        &self,
-        size: Size,
-        machine_type: &MachineType<'_>,
-    ) -> Option<SizeVerdict> {
+    pub fn verify_size(&self, size: Size, machine_type: &MachineType<'_>) -> Option<SizeVerdict> {
         let (is_right, value) = match self.weigh_listed_size(size, machine_type) {
             Some(SizeEvidence::Confirms(value) | SizeEvidence::SharesImplausible(value)) => {
                 (true, value)
@@ -64,7 +61,7 @@ impl Hardware<'_> {
 
     /// Whether the machine type is plausible once all its sizes are corrected, and its name allows
     /// the corrected `size`.
-    pub(crate) fn may_correct_size(&self, size: Size, machine_type: &MachineType<'_>) -> bool {
+    pub fn may_correct_size(&self, size: Size, machine_type: &MachineType<'_>) -> bool {
         let mut sizes = MachineSizes::read(machine_type).unwrap_or_default();
         for wrong in Size::ALL {
             let verdict = self.verify_size(wrong, machine_type).filter(|verdict| !verdict.is_right);
@@ -77,7 +74,7 @@ impl Hardware<'_> {
     }
 
     /// Whether the name allows an architecture.
-    pub(crate) fn may_have_architecture(&self, architecture: &str) -> bool {
+    pub fn may_have_architecture(&self, architecture: &str) -> bool {
         self.name.processor().is_none_or(|processor| processor.architecture == architecture)
     }
 }

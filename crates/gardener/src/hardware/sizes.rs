@@ -1,25 +1,25 @@
 //! The CPUs, memory and GPUs of a machine type, and their units.
 
-use crate::base::machine_catalog::MachineFacts;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::quantity::Quantity;
+use cpcap_base::machine_catalog::MachineFacts;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::quantity::Quantity;
 
 pub(super) const NANOS: i128 = 1_000_000_000;
 /// Profiles round the memory, and catalogs revise it.
 const MEMORY_TOLERANCE_PERCENT: u128 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Size {
+pub enum Size {
     Cpu,
     Memory,
     Gpu,
 }
 
 impl Size {
-    pub(crate) const ALL: [Self; 3] = [Self::Cpu, Self::Memory, Self::Gpu];
+    pub const ALL: [Self; 3] = [Self::Cpu, Self::Memory, Self::Gpu];
 
-    pub(crate) fn field(self) -> &'static str {
+    pub fn field(self) -> &'static str {
         match self {
             Self::Cpu => "cpu",
             Self::Memory => "memory",
@@ -27,10 +27,7 @@ impl Size {
         }
     }
 
-    pub(crate) fn read<'m>(
-        self,
-        machine_type: &'m MachineType<'_>,
-    ) -> &'m Spanned<Option<Quantity>> {
+    pub fn read<'m>(self, machine_type: &'m MachineType<'_>) -> &'m Spanned<Option<Quantity>> {
         match self {
             Self::Cpu => &machine_type.cpu,
             Self::Memory => &machine_type.memory,
@@ -43,7 +40,7 @@ impl Size {
         self.read(machine_type).as_ref().map_or(Some(0), Quantity::nano_units)
     }
 
-    pub(crate) fn list(self, facts: &MachineFacts) -> &[u64] {
+    pub fn list(self, facts: &MachineFacts) -> &[u64] {
         match self {
             Self::Cpu => &facts.millicpus,
             Self::Memory => &facts.memory_mib,
@@ -84,7 +81,7 @@ impl Size {
         }
     }
 
-    pub(crate) fn format(self, actual: u64) -> String {
+    pub fn format(self, actual: u64) -> String {
         match self {
             Self::Cpu if actual.is_multiple_of(1000) => (actual / 1000).to_string(),
             Self::Cpu => format!("{actual}m"),

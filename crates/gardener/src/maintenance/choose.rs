@@ -3,12 +3,13 @@
 
 use std::cell::OnceCell;
 
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::normalised::NormalisedComparison;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::maintenance::{
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::normalised::NormalisedComparison;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+
+use crate::maintenance::{
     CandidateSkipReason, ForcedUpdateScope, Outcome, UpdateCause, UpdateMethod, UpdateScope,
     VersionUpdate,
 };

@@ -1,10 +1,11 @@
 //! Extracts the Shoot fields that are relevant to maintenance.
 
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::maintenance::{AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, PoolImage};
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_base::model::shoot::{Shoot, Worker};
+
+use crate::capability::WorkerRequirements;
+use crate::maintenance::{AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, PoolImage};
+use crate::matching::IndexedMachineType;
+use crate::merge::DEFAULT_ARCHITECTURE;
 
 impl<'t> Cluster<'t> {
     /// Converts a stored Shoot. Fields that are still unset get their static defaults

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::normalised::NormalisedComparison;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::normalised::NormalisedComparison;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::maintenance::sweep::{ExpirationOutcome, VersionTimeline};
-use crate::gardener::maintenance::{
+use crate::maintenance::sweep::{ExpirationOutcome, VersionTimeline};
+use crate::maintenance::{
     AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, Maintenance, Outcome, PoolImage,
     UpdateFailure,
 };
-use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
+use crate::matching::{IndexedImageVersion, MachineClassId};
 
 /// A change in a version's classification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -77,7 +77,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the classification changes in a time range, sorted by date. Within a date,
     /// Kubernetes comes first, followed by images in profile order.
     #[must_use]
-    pub(crate) fn transitions(&self, from: Time, until: Time) -> Vec<Transition<'t>> {
+    pub fn transitions(&self, from: Time, until: Time) -> Vec<Transition<'t>> {
         let profile = self.matcher.profile();
         let mut transitions = Vec::new();
         let mut add = |image: Option<&'t str>, version: &ExpirableVersion<'t>| {
@@ -117,7 +117,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         dead_ends
     }
 
-    pub(crate) fn kubernetes_dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
+    pub fn kubernetes_dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
         let mut dead_ends = Vec::new();
         let timeline = self.kubernetes_timeline(now, until);
         for (expiring, outcome) in self.kubernetes_outcomes(&timeline) {
@@ -132,7 +132,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         dead_ends
     }
 
-    pub(crate) fn select_image_dead_ends(
+    pub fn select_image_dead_ends(
         &self,
         now: Time,
         until: Time,

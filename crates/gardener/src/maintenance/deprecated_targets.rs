@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::maintenance::sweep::{ExpirationOutcome, ExpiringVersion};
-use crate::gardener::maintenance::{Maintenance, Strategy, UpdateScope};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+
+use crate::maintenance::sweep::{ExpirationOutcome, ExpiringVersion};
+use crate::maintenance::{Maintenance, Strategy, UpdateScope};
 
 /// An automatic update from supported versions to a deprecated one, for one group of worker pools.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +34,7 @@ pub struct AffectedPoolFilter<'t> {
 
 /// Why maintenance selects a deprecated version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum DeprecatedTargetReason<'t> {
+pub enum DeprecatedTargetReason<'t> {
     /// Patch versions come first, and a later window updates to this supported version.
     PatchFirst(&'t str),
     /// No newer supported version is within this scope, which is `Everything` if there is none at all.
@@ -61,7 +62,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         targets
     }
 
-    pub(crate) fn explain_deprecated_target(
+    pub fn explain_deprecated_target(
         &self,
         target: &DeprecatedTarget<'t>,
         now: Time,

@@ -2,15 +2,16 @@
 
 use std::cmp::Reverse;
 
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised::NormalisedComparison;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::worker::Requirement;
-use crate::gardener::maintenance::image::is_same_name;
-use crate::gardener::maintenance::{
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::normalised::NormalisedComparison;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+
+use crate::capability::worker::Requirement;
+use crate::maintenance::image::is_same_name;
+use crate::maintenance::{
     CandidateExclusion, CandidateSkipReason, DEFAULT_CRI, DeadEndVersion, MaintainedPool,
     Maintenance, PoolImage, Strategy, StuckOn, UpdateScope, just_after,
 };
@@ -20,7 +21,7 @@ const MAX_VERSIONS: usize = 500;
 
 /// The newer versions that a forced update cannot use.
 #[derive(Clone, Debug)]
-pub(crate) struct ExcludedTargets<'t> {
+pub struct ExcludedTargets<'t> {
     /// The most promising version comes first. Empty if the profile has no newer version.
     pub versions: Vec<ExcludedTarget<'t>>,
     /// `None` for a Kubernetes version.
@@ -31,7 +32,7 @@ pub(crate) struct ExcludedTargets<'t> {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct ExcludedTarget<'t> {
+pub struct ExcludedTarget<'t> {
     pub version: &'t str,
     pub exclusion: CandidateExclusion<'t>,
     /// See [`Maintenance::list_unmet_requirements`].
@@ -40,7 +41,7 @@ pub(crate) struct ExcludedTarget<'t> {
 
 impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the requirements of a pool that rule out a version which suits its machine type.
-    pub(crate) fn list_unmet_requirements(
+    pub fn list_unmet_requirements(
         &self,
         pool: &MaintainedPool<'_>,
         version: usize,
@@ -52,7 +53,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Returns `None` if some newer version is not ruled out, or if that cannot be determined.
-    pub(crate) fn find_excluded_images(
+    pub fn find_excluded_images(
         &self,
         pool: MaintainedPool<'t>,
         kubernetes: &'t str,
@@ -108,7 +109,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Covers the minor version of `version` and the next one, because no upgrade skips a minor.
-    pub(crate) fn find_excluded_kubernetes(
+    pub fn find_excluded_kubernetes(
         &self,
         version: &'t str,
         time: Time,
@@ -141,7 +142,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Explains a dead end for the first of its machine types and Kubernetes versions.
-    pub(crate) fn explain_dead_end(
+    pub fn explain_dead_end(
         &self,
         dead_end: &DeadEndVersion<'t>,
         now: Time,

@@ -1,19 +1,20 @@
 //! Plans a worker pool's machine image update by filtering versions and selecting a target.
 
-use crate::base::model::cloudprofile::Cri;
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised::NormalisedComparison;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::pool::impl_detach_for_enum;
-use crate::gardener::maintenance::choose::{self, CurrentVersion, UpdateCandidate};
-use crate::gardener::maintenance::{
+use cpcap_base::impl_detach_for_enum;
+use cpcap_base::model::cloudprofile::Cri;
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::normalised::NormalisedComparison;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+
+use crate::maintenance::choose::{self, CurrentVersion, UpdateCandidate};
+use crate::maintenance::{
     Absence, CandidateSkipReason, Cluster, ForcedUpdateScope, KubeletConstraint, MaintainedPool,
     Maintenance, NoUpdateReason, Outcome, PoolImage, Strategy, UpdateCause, UpdateFailure,
     UpdateMethod,
 };
-use crate::gardener::matching::IndexedMachineType;
+use crate::matching::IndexedMachineType;
 
 /// The planned image update of a worker pool.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -147,7 +148,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 
     /// Whether the profile lists a pool's machine type and image. Otherwise no image is updated.
-    pub(crate) fn has_machine_and_image(&self, pool: &MaintainedPool<'_>) -> bool {
+    pub fn has_machine_and_image(&self, pool: &MaintainedPool<'_>) -> bool {
         let mut images = self.matcher.profile().machine_images.iter();
         let is_listed = |name| images.any(|image| is_same_name(*image.name, name));
         self.machine(pool.machine_type).is_some()
@@ -156,7 +157,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Whether two Kubernetes versions have the same minor version, and satisfy the same kubelet
     /// constraints.
-    pub(crate) fn are_interchangeable(&self, first: &str, second: &str) -> bool {
+    pub fn are_interchangeable(&self, first: &str, second: &str) -> bool {
         let (Some(first), Some(second)) = (Version::parse(first), Version::parse(second)) else {
             return false;
         };

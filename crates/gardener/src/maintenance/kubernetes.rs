@@ -1,14 +1,13 @@
 //! Plans Kubernetes upgrades for the control plane and for worker pools with their own version.
 
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised::{NormalisedComparison, normalised, number};
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::maintenance::choose::{
-    CurrentVersion, UpdateCandidate, automatic_target, next_minor,
-};
-use crate::gardener::maintenance::{
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::normalised::{NormalisedComparison, normalised, number};
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+
+use crate::maintenance::choose::{CurrentVersion, UpdateCandidate, automatic_target, next_minor};
+use crate::maintenance::{
     Absence, ForcedUpdateScope, Maintenance, NoUpdateReason, Outcome, UpdateCause, UpdateFailure,
     UpdateMethod, UpdateScope,
 };

@@ -1,13 +1,14 @@
 //! Finds the image versions that other pools are updated to, but that a machine type cannot run.
 
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::maintenance::{MaintainedPool, Maintenance, Strategy};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+
+use crate::maintenance::{MaintainedPool, Maintenance, Strategy};
 
 impl<'t> Maintenance<'_, '_, 't> {
     /// Whether automatic updates prefer an image version, now or from a later date on.
-    pub(crate) fn is_released(&self, index: usize, now: Time) -> bool {
+    pub fn is_released(&self, index: usize, now: Time) -> bool {
         let current = self.matcher.current(index, now);
         if current == Classification::Preview {
             let transitions = self.matcher.versions()[index].version.expirable.transitions();
@@ -19,7 +20,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     }
 
     /// Whether an image version has a flavor, or an architecture, for the pool's machine type.
-    pub(crate) fn has_flavor_for(&self, index: usize, pool: &MaintainedPool<'t>) -> bool {
+    pub fn has_flavor_for(&self, index: usize, pool: &MaintainedPool<'t>) -> bool {
         let version = &self.matcher.versions()[index];
         version.architectures.contains(&pool.architecture)
             && self.machine(pool.machine_type).is_some_and(|machine| {
@@ -30,11 +31,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns the newest release that the update strategy allows, if the pool can run its current
     /// version but not that one. Versions that differ only in their suffix are one release.
-    pub(crate) fn find_missed_release(
-        &self,
-        pool: &MaintainedPool<'t>,
-        now: Time,
-    ) -> Option<&'t str> {
+    pub fn find_missed_release(&self, pool: &MaintainedPool<'t>, now: Time) -> Option<&'t str> {
         let in_use = pool.image?;
         let images = &self.matcher.profile().machine_images;
         let image = images.iter().position(|image| *image.name == in_use.name)?;

@@ -20,28 +20,27 @@ mod upgrade_paths;
 
 use std::collections::BTreeMap;
 
-use crate::base::model::constraint::Constraint;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::normalised;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::pool::{Detach, TextPool, impl_detach, impl_detach_for_enum};
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{self, IndexedMachineType, Matcher};
+use cpcap_base::model::constraint::Constraint;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::normalised;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::pool::{Detach, TextPool};
+use cpcap_base::{impl_detach, impl_detach_for_enum};
 
-pub use dead_ends::StuckOn;
-pub(crate) use dead_ends::{DeadEndVersion, Transition};
-pub(crate) use deprecated_targets::DeprecatedTargetReason;
-pub(crate) use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget};
-pub(crate) use excluded_targets::ExcludedTargets;
-pub use image::CandidateExclusion;
-pub(crate) use image::{ImageFilter, ImageStep, ImagesFault, InPlaceFault};
-pub(crate) use kubernetes::KubernetesStep;
+use crate::capability::WorkerRequirements;
+use crate::matching::{self, IndexedMachineType, Matcher};
+
+pub use dead_ends::{DeadEndVersion, StuckOn, Transition};
+pub use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget, DeprecatedTargetReason};
+pub use excluded_targets::ExcludedTargets;
+pub(crate) use image::ImageStep;
+pub use image::{CandidateExclusion, ImageFilter, ImagesFault, InPlaceFault};
+pub use kubernetes::KubernetesStep;
 pub use plan_cache::PlanCache;
-pub(crate) use target_removal::TargetRemoval;
-pub use timeline::SimulatedWindow;
-pub use timeline::just_after;
-pub(crate) use upgrade_paths::UpgradePath;
+pub use target_removal::TargetRemoval;
+pub use timeline::{SimulatedWindow, just_after};
+pub use upgrade_paths::UpgradePath;
 
 /// The default container runtime interface of a worker pool.
 pub(crate) const DEFAULT_CRI: &str = "containerd";
@@ -279,7 +278,7 @@ impl ForcedUpdateScope {
 impl Strategy {
     /// Parses an `updateStrategy` value.
     #[must_use]
-    pub(crate) fn of(word: Option<&str>) -> Self {
+    pub fn of(word: Option<&str>) -> Self {
         match word {
             Some("patch") => Self::Patch,
             Some("minor") => Self::Minor,
@@ -307,7 +306,6 @@ impl Strategy {
     }
 
     /// Returns the widest scope of an automatic update.
-    #[must_use]
     pub(crate) fn reach(self) -> UpdateScope {
         match self {
             Self::Patch => UpdateScope::Minor,
@@ -317,7 +315,7 @@ impl Strategy {
     }
 
     #[must_use]
-    pub(crate) fn as_str(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         match self {
             Self::Patch => "patch",
             Self::Minor => "minor",
@@ -329,7 +327,7 @@ impl Strategy {
 impl UpdateCause<'_> {
     /// Whether the update is forced regardless of the Shoot's settings.
     #[must_use]
-    pub(crate) fn forces(&self) -> bool {
+    pub fn forces(&self) -> bool {
         *self != Self::Automatic
     }
 }
@@ -415,7 +413,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Returns the first machine type with the given name.
     #[must_use]
-    pub(crate) fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
+    pub fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
         self.matcher.find_machine(name).map(|index| &self.matcher.machines()[index])
     }
 
@@ -446,7 +444,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Plans another window at the same time. `cluster` is the result of the `previous` plan, whose
     /// steps stay valid for everything that it left alone.
-    pub(crate) fn plan_again(
+    pub fn plan_again(
         &self,
         cluster: &Cluster<'t>,
         previous: &MaintenancePlan<'t>,
@@ -491,7 +489,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
 impl<'t> MaintenancePlan<'t> {
     /// Iterates over the outcomes of all versions.
-    pub(crate) fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
+    pub fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
         let images = self.images.iter().flatten().map(|step| &step.outcome);
         let workers = self.workers_kubernetes.iter().map(|step| &step.outcome);
         images.chain(std::iter::once(&self.kubernetes.outcome)).chain(workers)
@@ -503,12 +501,12 @@ impl<'t> MaintenancePlan<'t> {
     }
 
     #[must_use]
-    pub(crate) fn fails(&self) -> bool {
+    pub fn fails(&self) -> bool {
         self.images.is_err() || self.outcomes().any(Outcome::fails)
     }
 
     /// Whether the control plane or a pool gets another Kubernetes version.
-    pub(crate) fn updates_kubernetes(&self) -> bool {
+    pub fn updates_kubernetes(&self) -> bool {
         self.workers_kubernetes
             .iter()
             .chain([&self.kubernetes])

@@ -3,9 +3,10 @@
 
 use std::sync::Arc;
 
-use crate::base::memo::Memo;
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, KubernetesStep, Maintenance, MaintenancePlan};
+use cpcap_base::memo::Memo;
+use cpcap_base::model::time::Time;
+
+use crate::maintenance::{Cluster, KubernetesStep, Maintenance, MaintenancePlan};
 
 /// A thread-safe, lazily filled cache of plans for a maintenance window at the reference time.
 #[derive(Debug)]
@@ -25,7 +26,7 @@ impl<'t> PlanCache<'t> {
 
     /// Returns the planner for the profile.
     #[must_use]
-    pub(crate) fn maintenance(&self) -> &Maintenance<'t, 't, 't> {
+    pub fn maintenance(&self) -> &Maintenance<'t, 't, 't> {
         &self.maintenance
     }
 

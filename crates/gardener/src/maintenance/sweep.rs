@@ -5,16 +5,17 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Range;
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::normalised::NormalisedComparison;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::maintenance::choose::CurrentVersion;
-use crate::gardener::maintenance::timeline::{find_expiration, just_after};
-use crate::gardener::maintenance::{
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::normalised::NormalisedComparison;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+
+use crate::maintenance::choose::CurrentVersion;
+use crate::maintenance::timeline::{find_expiration, just_after};
+use crate::maintenance::{
     DEFAULT_CRI, ForcedUpdateScope, MaintainedPool, Maintenance, Outcome, PoolImage, Strategy,
     UpdateFailure, UpdateScope,
 };

@@ -1,11 +1,12 @@
 //! Determines whether a version is the only target of a forced update.
 
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Maintenance};
-use crate::gardener::matching::Matcher;
+use cpcap_base::model::time::Time;
+
+use crate::maintenance::{Cluster, Maintenance};
+use crate::matching::Matcher;
 
 /// Forced updates with and without some versions of a profile.
-pub(crate) struct TargetRemoval<'m, 'a, 't> {
+pub struct TargetRemoval<'m, 'a, 't> {
     before: Maintenance<'m, 'a, 't>,
     after: Maintenance<'m, 'a, 't>,
     versions: &'m [&'m str],
@@ -13,11 +14,7 @@ pub(crate) struct TargetRemoval<'m, 'a, 't> {
 
 impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
     /// `image` is `None` for Kubernetes versions.
-    pub(crate) fn new(
-        matcher: &'m Matcher<'a, 't>,
-        image: Option<&str>,
-        versions: &'m [&'m str],
-    ) -> Self {
+    pub fn new(matcher: &'m Matcher<'a, 't>, image: Option<&str>, versions: &'m [&'m str]) -> Self {
         let forcing = || Maintenance { forces_updates: true, ..Maintenance::new(matcher) };
         // A version without a number is never a candidate.
         let mut after = forcing();
@@ -38,7 +35,7 @@ impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
 
     /// Whether the removal leaves one of the cluster's versions without a target when it expires,
     /// or interrupts the way to a later Kubernetes version.
-    pub(crate) fn strands(&self, cluster: &Cluster<'t>, now: Time) -> bool {
+    pub fn strands(&self, cluster: &Cluster<'t>, now: Time) -> bool {
         let before = self.before.plan(cluster, now);
         let after = self.after.plan(cluster, now);
         let mut outcomes = before.outcomes().zip(after.outcomes());

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+
+use crate::maintenance::{Cluster, Maintenance, MaintenancePlan};
 
 /// A simulated maintenance window.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +21,6 @@ pub struct SimulatedWindow<'t> {
 impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the lifecycle dates of the Kubernetes versions and the Shoot's images that take
     /// effect within the inclusive time range.
-    #[must_use]
     pub(crate) fn dates(&self, cluster: &Cluster<'_>, from: Time, until: Time) -> BTreeSet<Time> {
         let profile = self.matcher.profile();
         let used: HashSet<String> =
@@ -64,7 +64,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns the next date at which maintenance would update the Shoot or fail.
     #[must_use]
-    pub(crate) fn next_event(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
+    pub fn next_event(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
         self.dates(cluster, after, Time::MAX).into_iter().find(|date| {
             let plan = self.plan(cluster, just_after(*date));
             plan.moves() || plan.fails()

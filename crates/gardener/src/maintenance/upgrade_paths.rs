@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::Maintenance;
-use crate::gardener::maintenance::dead_ends::group_by_outcome;
-use crate::gardener::maintenance::sweep::ExpirationOutcome;
+use cpcap_base::model::time::Time;
+
+use crate::maintenance::Maintenance;
+use crate::maintenance::dead_ends::group_by_outcome;
+use crate::maintenance::sweep::ExpirationOutcome;
 
 /// An update triggered by a version's expiration.
 #[derive(Clone, Debug, PartialEq, Eq)]

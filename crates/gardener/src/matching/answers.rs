@@ -3,16 +3,17 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::time::Time;
-use crate::base::model::version;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version;
+
+use crate::capability::WorkerRequirements;
+use crate::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
     Matcher, PairCompatibility, ValueOrigins, ValuesOrigin, default_image,
     regions_without_machine_type,
 };
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::merge::DEFAULT_ARCHITECTURE;
 
 /// A compatibility query resolved against a profile.
 #[derive(Clone, Debug)]
@@ -113,7 +114,8 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Sorts an image's version indices newest first, with invalid versions last.
-    pub(crate) fn sort_newest_first(&self, versions: &mut [usize]) {
+    #[doc(hidden)]
+    pub fn sort_newest_first(&self, versions: &mut [usize]) {
         // An invalid version is `None`, which is less than any other.
         versions.sort_by_cached_key(|index| {
             Reverse(version::Version::parse(*self.versions()[*index].version.version()))
@@ -122,7 +124,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the admission result for a pair, ignoring the version's lifecycle.
     #[must_use]
-    pub(crate) fn verdict(
+    #[doc(hidden)]
+    pub fn verdict(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -133,7 +136,6 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the admission result for a pair and a worker pool. Pool requirements apply only in
     /// the worker capabilities preview.
-    #[must_use]
     pub(crate) fn verdict_for(
         &self,
         machine: &IndexedMachineType<'_, '_>,
@@ -162,38 +164,6 @@ impl<'a, 't> Matcher<'a, 't> {
 }
 
 /// Evaluates a compatibility query.
-///
-/// ```
-/// use cpcap::effective;
-/// use cpcap::landscape::{ObjectSpec, InputFile, Landscape, parse_files};
-/// use cpcap::matching::{Matcher, NamePattern, ValueOrigins, Query, MatchRequest, ask};
-/// use cpcap::model::time::Time;
-/// use cpcap::source::{Source, Sources};
-///
-/// let text = "\
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: CloudProfile
-/// metadata: {name: gcp}
-/// spec:
-///   machineTypes: [{name: n1, architecture: arm64, usable: true}]
-///   machineImages: [{name: linux, versions: [{version: 1.0.0, architectures: [amd64]}]}]
-/// ";
-/// let mut sources = Sources::default();
-/// let file = sources.add(Source::new("gcp.yaml", text));
-/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
-/// let landscape = Landscape::new(&files);
-/// let ObjectSpec::CloudProfile(written) = &landscape.items[0].body else { panic!() };
-/// let profile = effective::stored(written);
-/// let matcher = Matcher::new(&profile);
-///
-/// let query = Query { machine_types: vec![NamePattern::parse("n1").unwrap()], images: Vec::new(), versions: Vec::new() };
-/// let named = query.look_up(&matcher);
-/// let now = Time::parse("2027-01-31T00:00:00Z").unwrap();
-/// let request =
-///     MatchRequest { asked: query.queried_side(), machines: named.machines, images: named.images, versions: named.versions, version: None, regions: &[], now };
-/// let answers = ask(&matcher, ValueOrigins::new(written), &request);
-/// assert!(answers.machines[0].images[0].fitting.is_empty(), "the machine type is arm64, the image amd64");
-/// ```
 #[must_use]
 pub fn ask<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,

@@ -4,12 +4,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::quantity::Quantity;
-use crate::base::model::time::Time;
-use crate::base::model::version;
-use crate::gardener::matching::{IndexedMachineType, Matcher, PairVerdict};
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version;
+
+use crate::matching::{IndexedMachineType, Matcher, PairVerdict};
 
 /// The result of bastion selection, which may be partial. Entries are identified by index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -74,7 +75,7 @@ pub enum NoBastion<'t> {
 
 /// Why an image version is ineligible for the bastion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum VersionExclusion<'t> {
+pub enum VersionExclusion<'t> {
     /// The version is not currently classified as supported.
     Classified(CurrentClassification<'t>),
     /// The version is incompatible with the machine type.
@@ -85,7 +86,7 @@ pub(crate) enum VersionExclusion<'t> {
 
 /// Why a machine type is not selected for the bastion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MachineExclusion {
+pub enum MachineExclusion {
     /// It is marked as unusable.
     Unusable,
     /// Its architecture cannot be determined.
@@ -144,7 +145,7 @@ fn select_entries<'t>(
 }
 
 /// Returns the index of the version that a bastion would get if `spec.bastion` named a machine type.
-pub(crate) fn find_bastion_version(
+pub fn find_bastion_version(
     matcher: &Matcher<'_, '_>,
     machine: &IndexedMachineType<'_, '_>,
     now: Time,
@@ -227,7 +228,7 @@ fn is_eligible(
 
 /// Returns why the version at the given index is ineligible for a machine type.
 #[must_use]
-pub(crate) fn version_exclusion<'t>(
+pub fn version_exclusion<'t>(
     matcher: &Matcher<'_, 't>,
     machine: &IndexedMachineType<'_, '_>,
     version: usize,
@@ -249,7 +250,7 @@ pub(crate) fn version_exclusion<'t>(
 
 /// Returns why automatic selection skips each machine type, or `None` for the selected one.
 #[must_use]
-pub(crate) fn machine_exclusions(
+pub fn machine_exclusions(
     machines: &[IndexedMachineType<'_, '_>],
     architectures: &BTreeSet<&str>,
 ) -> Vec<Option<MachineExclusion>> {

@@ -4,10 +4,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+
 use super::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::gardener::capability::CapabilityRow;
+use crate::capability::CapabilityRow;
 
 /// Identifies the machine types of one matcher that have equal effective capabilities.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -28,7 +29,7 @@ impl MachineClassId {
 pub(super) type ClassMembers = Vec<Arc<[usize]>>;
 
 /// The members of a class.
-pub(crate) struct Class<'m, T, Id> {
+pub struct Class<'m, T, Id> {
     /// The `class` of all members. Classes that were split by a further key share it.
     pub id: Id,
     pub first: &'m T,
@@ -37,24 +38,25 @@ pub(crate) struct Class<'m, T, Id> {
     entries: &'m [T],
 }
 
-pub(crate) type MachineClass<'m, 't> = Class<'m, IndexedMachineType<'m, 't>, MachineClassId>;
-pub(crate) type VersionClass<'m, 't> = Class<'m, IndexedImageVersion<'m, 't>, VersionClassId>;
+pub type MachineClass<'m, 't> = Class<'m, IndexedMachineType<'m, 't>, MachineClassId>;
+pub type VersionClass<'m, 't> = Class<'m, IndexedImageVersion<'m, 't>, VersionClassId>;
 
 impl<'m, T, Id> Class<'m, T, Id> {
-    pub(crate) fn members(&self) -> impl Iterator<Item = &'m T> + Clone {
+    pub fn members(&self) -> impl Iterator<Item = &'m T> + Clone {
         self.indices.iter().map(|index| &self.entries[*index])
     }
 }
 
 impl<'m, 't> MachineClass<'m, 't> {
-    pub(crate) fn names(&self) -> impl Iterator<Item = &'t str> + Clone {
+    pub fn names(&self) -> impl Iterator<Item = &'t str> + Clone {
         self.members().map(|machine| *machine.machine_type.name)
     }
 }
 
 impl<'a, 't> Matcher<'a, 't> {
     /// Groups the machine types at `indices` by class and by `split`, in order of first appearance.
-    pub(crate) fn classify_machine_types<K: Ord>(
+    #[doc(hidden)]
+    pub fn classify_machine_types<K: Ord>(
         &self,
         indices: impl IntoIterator<Item = usize>,
         mut split: impl FnMut(usize) -> K,
@@ -64,7 +66,8 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Groups the versions at `indices` by class and by `split`, in order of first appearance.
-    pub(crate) fn classify_versions<K: Ord>(
+    #[doc(hidden)]
+    pub fn classify_versions<K: Ord>(
         &self,
         indices: impl IntoIterator<Item = usize>,
         mut split: impl FnMut(usize) -> K,
@@ -74,18 +77,21 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Returns the classes of all machine types, ordered by ID.
-    pub(crate) fn list_machine_classes(&self) -> Vec<MachineClass<'_, 't>> {
+    #[doc(hidden)]
+    pub fn list_machine_classes(&self) -> Vec<MachineClass<'_, 't>> {
         self.build_classes(&self.list_members(|_| true))
     }
 
     /// Returns the classes of the machine types that new worker pools can use, ordered by ID.
-    pub(crate) fn list_usable_classes(&self) -> Vec<MachineClass<'_, 't>> {
+    #[doc(hidden)]
+    pub fn list_usable_classes(&self) -> Vec<MachineClass<'_, 't>> {
         let list = || self.list_members(IndexedMachineType::is_usable);
         self.build_classes(self.usable_members.get_or_init(list))
     }
 
     /// Returns the classes of the other machine types, ordered by ID.
-    pub(crate) fn list_unusable_classes(&self) -> Vec<MachineClass<'_, 't>> {
+    #[doc(hidden)]
+    pub fn list_unusable_classes(&self) -> Vec<MachineClass<'_, 't>> {
         let list = || self.list_members(|machine| !machine.is_usable());
         self.build_classes(self.unusable_members.get_or_init(list))
     }
@@ -115,7 +121,8 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Returns the classes of the versions that have not expired, ordered by ID.
-    pub(crate) fn list_unexpired_classes(&self, now: Time) -> Vec<VersionClass<'_, 't>> {
+    #[doc(hidden)]
+    pub fn list_unexpired_classes(&self, now: Time) -> Vec<VersionClass<'_, 't>> {
         let versions = self.versions();
         let members = self.unexpired_members.get_or_compute(now, || {
             let mut members = vec![Vec::new(); self.version_classes()];
@@ -134,21 +141,25 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Returns the flavors of one version of each class.
-    pub(crate) fn list_distinct_flavors(&self) -> impl Iterator<Item = &CapabilityRow<'t>> {
+    #[doc(hidden)]
+    pub fn list_distinct_flavors(&self) -> impl Iterator<Item = &CapabilityRow<'t>> {
         self.version_classes.iter().flat_map(|index| self.versions[*index].flavors.iter())
     }
 
-    pub(crate) fn machine_class_ids(&self) -> impl Iterator<Item = MachineClassId> + use<> {
+    #[doc(hidden)]
+    pub fn machine_class_ids(&self) -> impl Iterator<Item = MachineClassId> + use<> {
         (0..self.machine_classes()).map(MachineClassId)
     }
 
     /// Returns the first machine type of a class.
-    pub(crate) fn representative(&self, class: MachineClassId) -> &IndexedMachineType<'_, 't> {
+    #[doc(hidden)]
+    pub fn representative(&self, class: MachineClassId) -> &IndexedMachineType<'_, 't> {
         &self.machines[self.machine_classes[class.0]]
     }
 
     /// Returns the usable machine types of some classes, in profile order.
-    pub(crate) fn list_usable_members(
+    #[doc(hidden)]
+    pub fn list_usable_members(
         &self,
         classes: &[MachineClassId],
     ) -> Vec<&IndexedMachineType<'_, 't>> {
@@ -161,13 +172,15 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Returns the names of the machine types at `indices`, in profile order.
-    pub(crate) fn merge_names(&self, mut indices: Vec<usize>) -> Vec<&'t str> {
+    #[doc(hidden)]
+    pub fn merge_names(&self, mut indices: Vec<usize>) -> Vec<&'t str> {
         indices.sort_unstable();
         indices.into_iter().map(|index| *self.machines[index].machine_type.name).collect()
     }
 
     /// Returns the index of a version in [`Self::versions`].
-    pub(crate) fn position_of(&self, version: &IndexedImageVersion<'_, '_>) -> usize {
+    #[doc(hidden)]
+    pub fn position_of(&self, version: &IndexedImageVersion<'_, '_>) -> usize {
         self.range_of(version.image_index).start + version.version_index
     }
 }

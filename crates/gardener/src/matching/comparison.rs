@@ -1,15 +1,14 @@
 //! Compares a machine type with an image version's flavors, tracking the origin of each value.
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::capability::worker::complete_flavor;
-use crate::gardener::capability::{
-    ARCHITECTURE, EliminationStep, FlavorSelection, documented_steps,
-};
-use crate::gardener::matching::{CapabilityConflict, CapabilityValues, Matcher, ValuesOrigin};
+use cpcap_base::model::cloudprofile::CloudProfile;
+
+use crate::capability::worker::complete_flavor;
+use crate::capability::{ARCHITECTURE, EliminationStep, FlavorSelection, documented_steps};
+use crate::matching::{CapabilityConflict, CapabilityValues, Matcher, ValuesOrigin};
 
 /// A side-by-side comparison of a machine type and an image version.
 #[derive(Clone, Debug)]
-pub(crate) struct CapabilityComparison<'t> {
+pub struct CapabilityComparison<'t> {
     /// The capability names in definition order. Legacy profiles have only the architecture.
     pub capabilities: Vec<&'t str>,
     /// The values of the machine type for each capability.
@@ -25,11 +24,11 @@ pub(crate) struct CapabilityComparison<'t> {
 }
 
 /// The values of one side for one capability.
-pub(crate) type ComparedValues<'t> = CapabilityValues<'t>;
+pub type ComparedValues<'t> = CapabilityValues<'t>;
 
 /// One flavor's part of a comparison.
 #[derive(Clone, Debug)]
-pub(crate) struct FlavorSide<'t> {
+pub struct FlavorSide<'t> {
     /// The values for each capability.
     pub values: Vec<ComparedValues<'t>>,
     /// For each capability, whether the flavor shares no value with the machine type.
@@ -51,14 +50,14 @@ impl<'t> FlavorSide<'t> {
 
     /// Whether the flavor is compatible with the machine type.
     #[must_use]
-    pub(crate) fn fits(&self) -> bool {
+    pub fn fits(&self) -> bool {
         !self.clashes.contains(&true)
     }
 }
 
 /// The criterion applied in an elimination step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TieBreak {
+pub enum TieBreak {
     /// The capability's most preferred value among the remaining flavors.
     Preferred,
     /// A secondary value: the remaining flavors also share a better one. The operator guide ignores
@@ -154,7 +153,8 @@ fn collect_values<'t>(
 impl<'a, 't> Matcher<'a, 't> {
     /// Compares the machine type and version at the given indices.
     #[must_use]
-    pub(crate) fn compare(
+    #[doc(hidden)]
+    pub fn compare(
         &self,
         origins: ValueOrigins<'a, 't>,
         machine: usize,
@@ -193,7 +193,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Classifies an elimination step of a version's flavor selection.
     #[must_use]
-    pub(crate) fn tie_break(&self, version: usize, step: &EliminationStep<'t>) -> TieBreak {
+    #[doc(hidden)]
+    pub fn tie_break(&self, version: usize, step: &EliminationStep<'t>) -> TieBreak {
         let Some(kept) =
             step.kept.first().and_then(|kept| self.versions()[version].flavors.get(*kept))
         else {

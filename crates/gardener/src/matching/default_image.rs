@@ -2,16 +2,17 @@
 
 use std::cmp::Reverse;
 
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version;
-use crate::base::release::{Behavior, GardenerRelease};
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version;
+use cpcap_base::release::{Behavior, GardenerRelease};
+
+use crate::capability::WorkerRequirements;
+use crate::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 
 /// The worker pool settings that affect image defaulting.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct ImageRequest<'w> {
+pub struct ImageRequest<'w> {
     /// The image name, or `None` for any image.
     pub image: Option<&'w str>,
     /// A version or version prefix. `None` or empty means any.
@@ -60,7 +61,7 @@ pub enum DefaultFault {
 
 /// A version prefix, consisting of a major and an optional minor version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct VersionPrefix {
+pub struct VersionPrefix {
     /// The major version, or `None` for any.
     pub major: Option<u64>,
     /// The minor version, or `None` for any.
@@ -72,7 +73,7 @@ impl VersionPrefix {
     /// major version; the second is used only if there are exactly two. An empty component matches
     /// anything. Returns `None` if a used component is not numeric.
     #[must_use]
-    pub(crate) fn parse(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         let parts: Vec<&str> = text.split('.').collect();
         let minor = if parts.len() == 2 { parse_component(parts[1])? } else { None };
         Some(Self { major: parse_component(parts[0])?, minor })
@@ -81,13 +82,13 @@ impl VersionPrefix {
     /// Whether the API server ignores part of the prefix. With more than three components, it uses
     /// only the first.
     #[must_use]
-    pub(crate) fn drops_parts(text: &str) -> bool {
+    pub fn drops_parts(text: &str) -> bool {
         text.split('.').count() > 3
     }
 
     /// Whether a version has this prefix.
     #[must_use]
-    pub(crate) fn matches(self, version: &version::Version<'_>) -> bool {
+    pub fn matches(self, version: &version::Version<'_>) -> bool {
         self.major.is_none_or(|major| version.major == major)
             && self.minor.is_none_or(|minor| version.minor == minor)
     }
@@ -109,7 +110,7 @@ fn parse_component(part: &str) -> Option<Option<u64>> {
 ///
 /// # Errors
 /// Fails if the API server would reject the Shoot.
-pub(crate) fn default_image<'m, 'a, 't>(
+pub fn default_image<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machine: Option<&IndexedMachineType<'a, 't>>,
     request: ImageRequest<'_>,

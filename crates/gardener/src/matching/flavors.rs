@@ -1,7 +1,7 @@
 //! Determines which compatible machine types select a flavor and which prefer a different one.
 
 use super::{IndexedImageVersion, Matcher, PairVerdict};
-use crate::gardener::capability::{Bit, CapabilityRow, SelectionOutcome};
+use crate::capability::{Bit, CapabilityRow, SelectionOutcome};
 
 /// The selection outcomes for the machine types that are compatible with a flavor.
 #[derive(Clone, Debug, Default)]
@@ -78,7 +78,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Finds the index of a flavor with the given row, preferring the one at `near`.
     #[must_use]
-    pub(crate) fn flavor_with(
+    #[doc(hidden)]
+    pub fn flavor_with(
         &self,
         version: &IndexedImageVersion<'a, 't>,
         row: &CapabilityRow<'t>,

@@ -3,13 +3,13 @@
 use std::cmp::Reverse;
 
 use super::{CapabilityConflict, IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::gardener::capability::worker::Requirement;
-use crate::gardener::capability::{ARCHITECTURE, WorkerRequirements};
+use crate::capability::worker::Requirement;
+use crate::capability::{ARCHITECTURE, WorkerRequirements};
 
 /// Why no flavor of a version is compatible with a machine type. Flavors for other architectures play
 /// no part.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Incompatibility<'t> {
+pub enum Incompatibility<'t> {
     /// The version has no flavor for the architecture, or the machine type has no architecture.
     Architecture(Option<&'t str>),
     /// One capability rules out every flavor.
@@ -19,7 +19,7 @@ pub(crate) enum Incompatibility<'t> {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct ValueConflict<'t> {
+pub struct ValueConflict<'t> {
     pub capability: &'t str,
     pub flavor: Vec<&'t str>,
     pub machine: Vec<&'t str>,
@@ -27,7 +27,8 @@ pub(crate) struct ValueConflict<'t> {
 
 impl<'t> Matcher<'_, 't> {
     /// Explains an incompatible pair.
-    pub(crate) fn explain_incompatibility(
+    #[doc(hidden)]
+    pub fn explain_incompatibility(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
@@ -59,7 +60,8 @@ impl<'t> Matcher<'_, 't> {
 
     /// Returns the fewest requirements of a pool that keep it from using a version. Empty unless the
     /// machine type itself has a flavor.
-    pub(crate) fn list_unmet_requirements(
+    #[doc(hidden)]
+    pub fn list_unmet_requirements(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
@@ -76,7 +78,8 @@ impl<'t> Matcher<'_, 't> {
     }
 
     /// Returns the flavor for the machine type's architecture that comes closest to being compatible.
-    pub(crate) fn find_nearest_flavor(
+    #[doc(hidden)]
+    pub fn find_nearest_flavor(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,

@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::OnceLock;
 
+use cpcap_base::memo::Memo;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineImageVersion};
+
 use super::{
     IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, VersionClassId,
     count_occurrence, empty_cache,
 };
-use crate::base::memo::Memo;
-use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion};
-use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
-use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary, architecture};
+use crate::capability::worker::{complete_flavor, implies_update_type};
+use crate::capability::{BitLayout, CapabilityRow, Vocabulary, architecture};
 
 impl<'a, 't> Matcher<'a, 't> {
     /// Indexes a profile, which must already be defaulted and canonicalised.

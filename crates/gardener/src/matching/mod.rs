@@ -19,46 +19,41 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
-use crate::base::config::Preview;
-use crate::base::memo::Memo;
-use crate::base::model::cloudprofile::{
+use cpcap_base::config::Preview;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::gardener::capability::worker::complete_flavor;
-use crate::gardener::capability::{
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+
+use crate::capability::worker::complete_flavor;
+use crate::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, FlavorSelection, SelectionOutcome, Vocabulary,
     WorkerRequirements, choose_flavor, select, select_as_documented,
 };
 
-pub use answers::MatchRequest;
-pub use answers::ask;
-pub(crate) use answers::{
-    ImageAnswer, MachineGroup, MatchResults, PairVerdict, QueriedSide, VersionGroup,
+pub use answers::{
+    ImageAnswer, MachineGroup, MatchRequest, MatchResults, PairVerdict, QueriedSide, VersionGroup,
+    ask,
 };
-pub use bastion::NoBastion;
-pub(crate) use bastion::find_bastion_version;
-pub use bastion::select_bastion;
-pub(crate) use bastion::{
-    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, VersionExclusion,
-    machine_exclusions, version_exclusion,
+pub use bastion::{
+    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
+    VersionExclusion, find_bastion_version, machine_exclusions, select_bastion, version_exclusion,
 };
-pub(crate) use classes::{MachineClass, MachineClassId, VersionClass, VersionClassId};
-pub use comparison::ValueOrigins;
-pub(crate) use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak};
+pub(crate) use classes::VersionClassId;
+pub use classes::{MachineClass, MachineClassId, VersionClass};
+pub use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak, ValueOrigins};
 pub(crate) use default_image::default_image_in;
-pub(crate) use default_image::{
+pub use default_image::{
     DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image,
 };
-pub(crate) use flavor_names::NameFormatter;
-pub(crate) use incompatibility::Incompatibility;
-pub use names::NamePattern;
-pub(crate) use names::VersionPattern;
-pub(crate) use projects::{ProjectEntries, Projects};
-pub use query::Query;
-pub(crate) use query::{QueriedKind, ResolvedQuery, UnmatchedName};
-pub(crate) use regions::regions_without_machine_type;
+pub use flavor_names::NameFormatter;
+pub use incompatibility::Incompatibility;
+pub use names::{NamePattern, VersionPattern};
+pub use projects::{ProjectEntries, Projects};
+pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
+pub use regions::regions_without_machine_type;
 
 /// A profile indexed for matching, with per-machine-type and per-version data precomputed.
 #[derive(Debug)]
@@ -109,12 +104,12 @@ pub struct IndexedMachineType<'a, 't> {
 
 impl IndexedMachineType<'_, '_> {
     /// Whether Shoots may use the machine type.
-    pub(crate) fn is_usable(&self) -> bool {
+    pub fn is_usable(&self) -> bool {
         self.is_usable
     }
 
     /// Whether a NamespacedCloudProfile has it from its parent.
-    pub(crate) fn is_inherited(&self) -> bool {
+    pub fn is_inherited(&self) -> bool {
         self.is_inherited
     }
 }
@@ -166,7 +161,7 @@ pub struct PairCompatibility {
 
 /// The detailed explanation of a match result.
 #[derive(Clone, Debug)]
-pub(crate) struct MatchExplanation<'t> {
+pub struct MatchExplanation<'t> {
     /// The conflicts of each flavor, empty if it is compatible. A legacy version or a version
     /// without flavors has a single entry.
     pub flavors: Vec<Vec<CapabilityConflict<'t>>>,
@@ -176,7 +171,7 @@ pub(crate) struct MatchExplanation<'t> {
 
 /// A capability in which a machine type and a flavor have no value in common.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct CapabilityConflict<'t> {
+pub struct CapabilityConflict<'t> {
     /// The name of the capability.
     pub capability: &'t str,
     /// The values of the machine type.
@@ -210,7 +205,7 @@ pub enum ValuesOrigin {
 }
 
 /// Records an occurrence of `name` and returns the updated count.
-pub(crate) fn count_occurrence<K: Ord>(counts: &mut BTreeMap<K, usize>, name: K) -> usize {
+pub fn count_occurrence<K: Ord>(counts: &mut BTreeMap<K, usize>, name: K) -> usize {
     let number = counts.entry(name).or_default();
     *number += 1;
     *number
@@ -220,7 +215,8 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Indexes a profile for worker pool queries. Its definitions must include the worker
     /// capabilities.
     #[must_use]
-    pub(crate) fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
+    #[doc(hidden)]
+    pub fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
         let mut matcher = Self::new(profile);
         matcher.worker_results = (0..WorkerRequirements::COUNT)
             .map(|_| empty_cache(matcher.version_classes.len()))
@@ -230,7 +226,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Applies a worker pool's requirements to all subsequent queries.
     #[must_use]
-    pub(crate) fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
+    #[doc(hidden)]
+    pub fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
             let required = self.layout.machine_row(&demand.capabilities());
             for machine in &mut self.machines {
@@ -250,29 +247,34 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the capability definitions, which are empty for a legacy profile.
     #[must_use]
-    pub(crate) fn vocabulary(&self) -> &Vocabulary<'t> {
+    #[doc(hidden)]
+    pub fn vocabulary(&self) -> &Vocabulary<'t> {
         &self.vocabulary
     }
 
     /// The worker pool requirements applied to all queries, if any.
     #[must_use]
-    pub(crate) fn demand(&self) -> Option<WorkerRequirements> {
+    #[doc(hidden)]
+    pub fn demand(&self) -> Option<WorkerRequirements> {
         self.demand
     }
 
     /// The previews that the profile was indexed for.
-    pub(crate) fn preview(&self) -> Preview {
+    #[doc(hidden)]
+    pub fn preview(&self) -> Preview {
         Preview { worker_capabilities: !self.worker_results.is_empty() }
     }
 
     /// The layout of the rows.
     #[must_use]
-    pub(crate) fn layout(&self) -> &BitLayout<'t> {
+    #[doc(hidden)]
+    pub fn layout(&self) -> &BitLayout<'t> {
         &self.layout
     }
 
     /// Encodes a flavor of `version`.
-    pub(crate) fn encode_flavor(
+    #[doc(hidden)]
+    pub fn encode_flavor(
         &self,
         version: &IndexedImageVersion<'_, '_>,
         flavor: &Capabilities<'t>,
@@ -287,13 +289,15 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Returns the position of the first machine type with a name.
-    pub(crate) fn find_machine(&self, name: &str) -> Option<usize> {
+    #[doc(hidden)]
+    pub fn find_machine(&self, name: &str) -> Option<usize> {
         self.profile.machine_types.position(name)
     }
 
     /// Like [`Self::find_machine`], but faster if the machine type is at `position`, as most are in
     /// another revision.
-    pub(crate) fn find_machine_near(&self, position: usize, name: &str) -> Option<usize> {
+    #[doc(hidden)]
+    pub fn find_machine_near(&self, position: usize, name: &str) -> Option<usize> {
         match self.machines.get(position) {
             Some(machine) if machine.nth == 1 && *machine.machine_type.name == name => {
                 Some(position)
@@ -318,13 +322,15 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns the number of machine type classes.
     #[must_use]
-    pub(crate) fn machine_classes(&self) -> usize {
+    #[doc(hidden)]
+    pub fn machine_classes(&self) -> usize {
         self.machine_classes.len()
     }
 
     /// Returns the number of version classes.
     #[must_use]
-    pub(crate) fn version_classes(&self) -> usize {
+    #[doc(hidden)]
+    pub fn version_classes(&self) -> usize {
         self.version_classes.len()
     }
 
@@ -339,7 +345,8 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Whether a machine type has a flavor in a version, in whichever region.
-    pub(crate) fn is_compatible(
+    #[doc(hidden)]
+    pub fn is_compatible(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -349,7 +356,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The flavor that a machine type gets if every flavor has a provider image. What it gets in a
     /// region is `FlavorMap::used_flavor`.
-    pub(crate) fn preferred_flavor(
+    #[doc(hidden)]
+    pub fn preferred_flavor(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -359,7 +367,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Matches a machine type class against a version class.
     #[must_use]
-    pub(crate) fn answer_of_classes(
+    #[doc(hidden)]
+    pub fn answer_of_classes(
         &self,
         machine: MachineClassId,
         version: VersionClassId,
@@ -381,7 +390,8 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Matches a pair for a worker pool. Pool requirements apply only in the worker capabilities
     /// preview.
     #[must_use]
-    pub(crate) fn answer_for(
+    #[doc(hidden)]
+    pub fn answer_for(
         &self,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
@@ -414,7 +424,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Explains a match result.
     #[must_use]
-    pub(crate) fn reasons(
+    #[doc(hidden)]
+    pub fn reasons(
         &self,
         machine: &IndexedMachineType<'a, 't>,
         version: &IndexedImageVersion<'a, 't>,
@@ -424,7 +435,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Explains a match result for a worker pool.
     #[must_use]
-    pub(crate) fn reasons_for(
+    #[doc(hidden)]
+    pub fn reasons_for(
         &self,
         machine: &IndexedMachineType<'a, 't>,
         version: &IndexedImageVersion<'a, 't>,
@@ -493,7 +505,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns a capability's defaulted values and their origin.
     #[must_use]
-    pub(crate) fn values(
+    #[doc(hidden)]
+    pub fn values(
         &self,
         capabilities: &Capabilities<'t>,
         capability: &str,
@@ -519,7 +532,8 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Returns a flavor's values and their origin, applying any flavor-specific default.
     #[must_use]
-    pub(crate) fn flavor_values(
+    #[doc(hidden)]
+    pub fn flavor_values(
         &self,
         capabilities: &Capabilities<'t>,
         capability: &str,
@@ -536,7 +550,6 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// Returns the capability's flavor-specific default, if it has one.
-    #[must_use]
     pub(crate) fn by_default(&self, capability: &str) -> Option<&'static str> {
         self.vocabulary.get(capability)?.by_default
     }

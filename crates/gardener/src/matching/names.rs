@@ -2,14 +2,14 @@
 
 use std::fmt;
 
+use cpcap_base::model::version::Version;
 use glob::{Pattern, PatternError};
 
-use crate::base::model::version::Version;
-use crate::gardener::matching::VersionPrefix;
+use crate::matching::VersionPrefix;
 
 /// A pattern that contains glob metacharacters but is not a valid glob.
 #[derive(Debug)]
-pub(crate) struct InvalidGlob {
+pub struct InvalidGlob {
     text: String,
     reason: &'static str,
 }
@@ -39,7 +39,8 @@ impl NamePattern {
     }
 
     /// Like [`Self::parse`], with a typed error.
-    pub(crate) fn new(text: &str) -> Result<Self, InvalidGlob> {
+    #[doc(hidden)]
+    pub fn new(text: &str) -> Result<Self, InvalidGlob> {
         let text = text.to_owned();
         let glob = text.contains(['*', '?', '[']).then(|| Pattern::new(&text));
         match glob.transpose() {
@@ -50,19 +51,22 @@ impl NamePattern {
 
     /// The pattern as the user wrote it.
     #[must_use]
-    pub(crate) fn text(&self) -> &str {
+    #[doc(hidden)]
+    pub fn text(&self) -> &str {
         &self.text
     }
 
     /// Whether the pattern is a glob.
     #[must_use]
-    pub(crate) fn is_glob(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_glob(&self) -> bool {
         self.glob.is_some()
     }
 
     /// Whether the pattern matches `name`.
     #[must_use]
-    pub(crate) fn matches(&self, name: &str) -> bool {
+    #[doc(hidden)]
+    pub fn matches(&self, name: &str) -> bool {
         self.text == name || self.glob.as_ref().is_some_and(|glob| glob.matches(name))
     }
 }
@@ -85,7 +89,7 @@ impl VersionPattern {
     }
 
     /// Like [`Self::parse`], with a typed error.
-    pub(crate) fn new(text: &str) -> Result<Self, InvalidGlob> {
+    pub fn new(text: &str) -> Result<Self, InvalidGlob> {
         let name = NamePattern::new(text)?;
         let bare = text.trim_prefix('v');
         // Three components form a full version, not a prefix.
@@ -99,24 +103,23 @@ impl VersionPattern {
 
     /// Restricts the pattern to the versions of the matching images.
     #[must_use]
-    pub(crate) fn for_image(self, image: NamePattern) -> Self {
+    pub fn for_image(self, image: NamePattern) -> Self {
         Self { image: Some(image), ..self }
     }
 
     /// Whether the pattern applies to the versions of this image.
     #[must_use]
-    pub(crate) fn applies_to(&self, image: &str) -> bool {
+    pub fn applies_to(&self, image: &str) -> bool {
         self.image.as_ref().is_none_or(|pattern| pattern.matches(image))
     }
 
     /// The pattern as the user wrote it.
     #[must_use]
-    pub(crate) fn text(&self) -> &str {
+    pub fn text(&self) -> &str {
         self.name.text()
     }
 
     /// Whether the pattern is a glob, which is not valid in a Shoot.
-    #[must_use]
     pub(crate) fn is_glob(&self) -> bool {
         self.name.is_glob()
     }
@@ -124,7 +127,7 @@ impl VersionPattern {
     /// Returns the indices of the matching versions. An exact match takes precedence over prefix
     /// matches.
     #[must_use]
-    pub(crate) fn among(&self, versions: &[&str]) -> Vec<usize> {
+    pub fn among(&self, versions: &[&str]) -> Vec<usize> {
         let named = list_positions(versions, |version| self.name.matches(version));
         match self.prefix {
             Some(prefix) if named.is_empty() => list_positions(versions, |version| {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::gardener::matching::{Matcher, NamePattern, QueriedSide, VersionPattern};
+use crate::matching::{Matcher, NamePattern, QueriedSide, VersionPattern};
 
 /// A query for machine types, images or both, optionally restricted to some versions.
 #[derive(Clone, Debug, Default)]
@@ -62,7 +62,8 @@ impl Query {
 
     /// Returns the queried version if there is exactly one and a Shoot could specify it.
     #[must_use]
-    pub(crate) fn version(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn version(&self) -> Option<&str> {
         match &self.versions[..] {
             [pattern] if !pattern.is_glob() => Some(pattern.text()),
             _ => None,
@@ -71,7 +72,8 @@ impl Query {
 
     /// Whether the query specifies a single machine type by its exact name.
     #[must_use]
-    pub(crate) fn names_one_machine_type(&self) -> bool {
+    #[doc(hidden)]
+    pub fn names_one_machine_type(&self) -> bool {
         matches!(&self.machine_types[..], [pattern] if !pattern.is_glob())
     }
 
@@ -157,7 +159,8 @@ fn match_names(
 impl<'t> Matcher<'_, 't> {
     /// Returns the names of all entries of one kind, in profile order.
     #[must_use]
-    pub(crate) fn names(&self, kind: QueriedKind) -> Vec<&'t str> {
+    #[doc(hidden)]
+    pub fn names(&self, kind: QueriedKind) -> Vec<&'t str> {
         let profile = self.profile();
         let versions = self.versions().iter();
         match kind {

@@ -1,10 +1,10 @@
 //! Regional availability of machine types.
 
-use crate::base::model::cloudprofile::{CloudProfile, Region, Zone};
+use cpcap_base::model::cloudprofile::{CloudProfile, Region, Zone};
 
 /// Returns the regions in which a machine type is unavailable in every zone. Regions without zones
 /// are ignored.
-pub(crate) fn regions_without_machine_type<'p, 't>(
+pub fn regions_without_machine_type<'p, 't>(
     profile: &'p CloudProfile<'t>,
     machine_type: &'p str,
 ) -> impl Iterator<Item = &'p Region<'t>> {

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
-use crate::gardener::merge::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry};
+use crate::merge::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum OverrideKind {
+pub enum OverrideKind {
     /// The entry does not exist in the parent.
     Added,
     /// The parent's entry is partially overridden.
@@ -18,7 +18,7 @@ pub(crate) enum OverrideKind {
 
 /// A changed field. A missing value on one side means that it was added or removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FieldChange {
+pub struct FieldChange {
     /// The path in the entry, such as `storage.size`.
     pub field: String,
     pub from: Option<Json>,
@@ -28,7 +28,7 @@ pub(crate) struct FieldChange {
 
 /// A list entry specified by the NamespacedCloudProfile.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct EntryOverride {
+pub struct EntryOverride {
     /// The entry's name or version.
     pub name: String,
     pub how: OverrideKind,
@@ -40,7 +40,7 @@ pub(crate) struct EntryOverride {
 
 /// The addition to the CA bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct CaBundleAddition {
+pub struct CaBundleAddition {
     /// The number of added certificates.
     pub added: usize,
     /// The number of certificates in the parent.
@@ -52,14 +52,14 @@ pub(crate) struct CaBundleAddition {
 /// Whether concatenating two CA bundles corrupts them. If the parent's bundle lacks a trailing
 /// newline, two lines are joined and the adjacent certificates become unreadable.
 #[must_use]
-pub(crate) fn run_together(parent: &str, child: &str) -> bool {
+pub fn run_together(parent: &str, child: &str) -> bool {
     let first = child.lines().next().unwrap_or_default();
     !parent.is_empty() && !parent.ends_with('\n') && !first.trim_ascii().is_empty()
 }
 
 /// All changes that a NamespacedCloudProfile makes to its parent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ProfileOverrides {
+pub struct ProfileOverrides {
     /// The changed lists of the spec, by path.
     pub lists: Vec<(&'static str, Vec<EntryOverride>)>,
     pub limits: Vec<FieldChange>,
@@ -72,7 +72,7 @@ impl ProfileOverrides {
     /// Compares the merged spec with that of an empty NamespacedCloudProfile. `kubernetes` lists
     /// the Kubernetes versions in the NamespacedCloudProfile.
     #[must_use]
-    pub(crate) fn new<'n>(
+    pub fn new<'n>(
         alone: &Map<String, Json>,
         merged: &Map<String, Json>,
         sources: &MergeProvenance,
@@ -101,7 +101,7 @@ impl ProfileOverrides {
     }
 
     #[must_use]
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.lists.is_empty()
             && self.limits.is_empty()
             && self.bundle.is_none()

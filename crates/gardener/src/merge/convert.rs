@@ -1,12 +1,13 @@
 //! Converts a NamespacedCloudProfile to its parent's format.
 
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::cloudprofile::{
     Capability, CloudProfile, Flavor, MachineImageVersion, MachineType,
 };
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture, declared_values};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+
+use crate::capability::{ARCHITECTURE, Vocabulary, architecture, declared_values};
+use crate::merge::DEFAULT_ARCHITECTURE;
 
 /// Converts a NamespacedCloudProfile to the capability format if the parent defines capabilities,
 /// and to the legacy format otherwise.

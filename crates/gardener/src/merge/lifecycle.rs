@@ -1,9 +1,9 @@
 //! Overrides the expiration date or the lifecycle of a parent's version.
 
-use crate::base::model::cloudprofile::{ExpirableVersion, LifecycleStage};
-use crate::base::model::cursor::{Spanned, TimestampField};
-use crate::base::model::lifecycle::Classification;
-use crate::base::release::{Behavior, GardenerRelease};
+use cpcap_base::model::cloudprofile::{ExpirableVersion, LifecycleStage};
+use cpcap_base::model::cursor::{Spanned, TimestampField};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::release::{Behavior, GardenerRelease};
 
 const EXPIRED: &str = Classification::Expired.as_str();
 
@@ -38,16 +38,13 @@ fn end_lifecycle(version: &mut ExpirableVersion<'_>, date: Spanned<TimestampFiel
 }
 
 /// Whether an override has the date or the lifecycle that it needs.
-pub(crate) fn is_complete_override(
-    version: &ExpirableVersion<'_>,
-    release: GardenerRelease,
-) -> bool {
+pub fn is_complete_override(version: &ExpirableVersion<'_>, release: GardenerRelease) -> bool {
     version.expiration_date.is_set()
         || !version.stages().is_empty() && release.has(Behavior::LifecycleOverrides)
 }
 
 /// The expiration that admission compares, or `None` if the version never expires.
-pub(crate) fn find_expiration(
+pub fn find_expiration(
     version: &ExpirableVersion<'_>,
     release: GardenerRelease,
 ) -> Option<Spanned<TimestampField>> {
@@ -62,7 +59,7 @@ pub(crate) fn find_expiration(
 }
 
 /// Returns the expiration of the `stored` version if that of `new` differs.
-pub(crate) fn find_replaced_expiration(
+pub fn find_replaced_expiration(
     stored: &ExpirableVersion<'_>,
     new: &ExpirableVersion<'_>,
     release: GardenerRelease,

@@ -3,12 +3,13 @@
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
-use super::lifecycle::override_version;
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion,
 };
-use crate::base::model::shared_list::{Named, SharedList};
-use crate::base::release::GardenerRelease;
+use cpcap_base::model::shared_list::{Named, SharedList};
+use cpcap_base::release::GardenerRelease;
+
+use super::lifecycle::override_version;
 
 /// The origin of a merged entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -238,7 +239,7 @@ fn merge_image_versions<'t>(
 
 /// Whether an override sets a field that makes it replace the parent's version entirely.
 #[must_use]
-pub(crate) fn replaces_parent_version(version: &MachineImageVersion<'_>) -> bool {
+pub fn replaces_parent_version(version: &MachineImageVersion<'_>) -> bool {
     let is_set = |text: Option<&str>| text.is_some_and(|text| !text.is_empty());
     !version.architectures.is_empty()
         || !version.capability_flavors.is_empty()

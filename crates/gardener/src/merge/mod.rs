@@ -2,7 +2,7 @@
 //! (`docs/gardener/namespacedcloudprofile.md`). These are pure functions and perform no validation.
 //!
 //! A merged profile is a CloudProfile with values from two manifests. Spans in the parent's
-//! manifest are marked with [`crate::base::source::Span::elsewhere`], and [`MergeProvenance`]
+//! manifest are marked with [`cpcap_base::source::Span::elsewhere`], and [`MergeProvenance`]
 //! records the origin of each entry.
 
 mod changes;
@@ -15,35 +15,28 @@ mod size;
 mod stored;
 mod verbs;
 
-pub(crate) use changes::{
-    EntryOverride, FieldChange, OverrideKind, ProfileOverrides, run_together,
-};
+pub use changes::{EntryOverride, FieldChange, OverrideKind, ProfileOverrides, run_together};
 pub use convert::convert_to_parent_format;
 pub(crate) use convert::{architecture_flavor, architecture_only, versions_mut};
-pub(crate) use lifecycle::{find_expiration, find_replaced_expiration, is_complete_override};
-pub(crate) use list::{
-    EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, replaces_parent_version,
-};
+pub use lifecycle::{find_expiration, find_replaced_expiration, is_complete_override};
+pub use list::{EntryProvenance, MergedEntry, replaces_parent_version};
+pub(crate) use list::{ImageEntry, MergeProvenance};
 pub(crate) use list::{keep_last_duplicates, replace_by_name};
-pub use prepare::DroppedVersions;
-pub use prepare::PreviousState;
-pub use prepare::apply_defaults;
-pub(crate) use prepare::{DroppedVersion, version_list};
-pub use render::RawObject;
+pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
 pub(crate) use render::array_or_null;
-pub use render::render;
-pub(crate) use render::render_alone;
-pub(crate) use size::{measure_alone, measure_difference};
-pub(crate) use stored::stored;
-pub(crate) use verbs::{Verb, verbs};
+pub use render::{RawObject, render, render_alone};
+pub use size::{measure_alone, measure_difference};
+pub use stored::stored;
+pub use verbs::{Verb, verbs};
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Spanned;
-use crate::base::release::GardenerRelease;
-use crate::gardener::capability::{Vocabulary, architecture};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::release::GardenerRelease;
+
+use crate::capability::{Vocabulary, architecture};
 
 /// The architecture used when none is specified.
-pub(crate) const DEFAULT_ARCHITECTURE: &str = "amd64";
+pub const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 /// The result of merging a NamespacedCloudProfile into its parent.
 #[derive(Clone, Debug)]
@@ -56,7 +49,7 @@ pub struct MergeResult<'t> {
 
 /// A stored CloudProfile that projects are merged into. The merges share its entries.
 #[derive(Clone, Debug)]
-pub(crate) struct MergeBase<'t> {
+pub struct MergeBase<'t> {
     profile: CloudProfile<'t>,
     alone: CloudProfile<'t>,
     /// Whether the last merge step has nothing to add to its machine types.
@@ -64,22 +57,18 @@ pub(crate) struct MergeBase<'t> {
 }
 
 impl<'t> MergeBase<'t> {
-    pub(crate) fn new(profile: CloudProfile<'t>) -> Self {
+    pub fn new(profile: CloudProfile<'t>) -> Self {
         let MergeResult { profile: alone, sources } = alone(&profile);
         let has_architectures = !sources.machine_types.iter().any(|entry| entry.filled);
         Self { profile, alone, has_architectures }
     }
 
     /// The merged spec of an empty NamespacedCloudProfile.
-    pub(crate) fn alone(&self) -> &CloudProfile<'t> {
+    pub fn alone(&self) -> &CloudProfile<'t> {
         &self.alone
     }
 
-    pub(crate) fn merge(
-        &self,
-        release: GardenerRelease,
-        child: &CloudProfile<'t>,
-    ) -> MergeResult<'t> {
+    pub fn merge(&self, release: GardenerRelease, child: &CloudProfile<'t>) -> MergeResult<'t> {
         let mut merged = overlay_in(release, self.profile.clone(), child);
         let machine_types = &merged.profile.machine_types;
         // Removing duplicates moves the entries, so that none of them counts as the project's own.
@@ -93,7 +82,7 @@ impl<'t> MergeBase<'t> {
     }
 }
 
-pub(crate) fn overlay_in<'t>(
+pub fn overlay_in<'t>(
     release: GardenerRelease,
     parent: CloudProfile<'t>,
     child: &CloudProfile<'t>,
@@ -108,7 +97,7 @@ pub(crate) fn overlay_in<'t>(
 
 /// Merges an empty NamespacedCloudProfile into the parent.
 #[must_use]
-pub(crate) fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
+pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
     let sources = list::merge_lists(&mut profile, None, GardenerRelease::default());
     let positions = (0..profile.machine_types.len()).collect();

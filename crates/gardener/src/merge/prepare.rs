@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
 
 #[derive(Clone, Copy, Debug)]
 pub enum PreviousState<'a, 't> {
@@ -45,7 +45,7 @@ impl DroppedVersions {
     /// Finds the entries dropped from a NamespacedCloudProfile: newly added inactive versions and
     /// empty images.
     #[must_use]
-    pub(crate) fn for_namespaced(
+    pub fn for_namespaced(
         profile: &CloudProfile<'_>,
         before: PreviousState<'_, '_>,
         now: Time,
@@ -102,12 +102,12 @@ impl DroppedVersions {
 
     /// Whether any version is dropped.
     #[must_use]
-    pub(crate) fn has_versions(&self) -> bool {
+    pub fn has_versions(&self) -> bool {
         !self.kubernetes.is_empty() || !self.versions.is_empty()
     }
 
     /// Returns the (image, version) index pairs. The image is `None` for Kubernetes.
-    pub(crate) fn positions(&self) -> impl Iterator<Item = (Option<usize>, usize)> {
+    pub fn positions(&self) -> impl Iterator<Item = (Option<usize>, usize)> {
         let kubernetes = self.kubernetes.iter().map(|index| (None, *index));
         kubernetes.chain(self.versions.iter().map(|(position, index)| (Some(*position), *index)))
     }
@@ -155,14 +155,14 @@ pub struct DroppedVersion<'p, 't> {
 impl DroppedVersion<'_, '_> {
     /// Returns the field path of the version list.
     #[must_use]
-    pub(crate) fn list(&self) -> FieldPath {
+    pub fn list(&self) -> FieldPath {
         version_list(self.image.map(|(position, _)| position))
     }
 }
 
 /// Returns the field path of an image's versions, or of the Kubernetes versions for `None`.
 #[must_use]
-pub(crate) fn version_list(image: Option<usize>) -> FieldPath {
+pub fn version_list(image: Option<usize>) -> FieldPath {
     match image {
         None => FieldPath::from("spec.kubernetes.versions"),
         Some(position) => FieldPath::from("spec.machineImages").index(position).field("versions"),

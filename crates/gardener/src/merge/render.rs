@@ -1,16 +1,16 @@
 //! Renders a merged profile as JSON, including the fields that the typed model omits.
 
-use serde_json::{Map, Value as Json, json};
-
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::canonical::{self, SerializationPurpose};
+use cpcap_base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, LifecycleStage, MachineImage, MachineImageVersion, MachineType,
     VolumeType,
 };
-use crate::base::model::schema::{self, Shape, Type};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
-use crate::gardener::merge::MergeResult;
+use cpcap_base::model::schema::{self, Shape, Type};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+use serde_json::{Map, Value as Json, json};
+
+use crate::merge::MergeResult;
 
 /// An undecoded object in a manifest.
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +60,7 @@ pub(super) fn render_without(
 /// Renders the `status.cloudProfileSpec` of an empty NamespacedCloudProfile: the parent with
 /// defaulted architectures (see [`super::alone`]).
 #[must_use]
-pub(crate) fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
+pub fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
     render_spec(&parent.profile, raw, raw, &[])
 }
 
@@ -92,7 +92,7 @@ impl RawObject<'_> {
     }
 
     /// Returns a spec field if it is set.
-    pub(crate) fn field(self, name: &str) -> Option<NodeId> {
+    pub fn field(self, name: &str) -> Option<NodeId> {
         let node = self.tree.get(self.spec()?, name)?.value;
         (self.tree.value(node) != NodeValue::Null).then_some(node)
     }

@@ -1,24 +1,24 @@
 //! Measures `status.cloudProfileSpec` as JSON, without `providerConfig`. A project costs only the
 //! entries that it names, because the rest has the same size as in an empty one.
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::shared_list::Named;
+use cpcap_base::release::GardenerRelease;
 use serde_json::{Map, Value as Json};
 
 use super::render::{RawObject, render_alone, render_spec, render_without};
 use super::{MergeBase, alone};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::shared_list::Named;
-use crate::base::release::GardenerRelease;
 
 /// The large fields that a project cannot change.
 const INHERITED_FIELDS: &[&str] = &["regions"];
 
 /// Returns the size of the status of an empty NamespacedCloudProfile.
-pub(crate) fn measure_alone(parent: &CloudProfile<'_>, raw: RawObject<'_>) -> u64 {
+pub fn measure_alone(parent: &CloudProfile<'_>, raw: RawObject<'_>) -> u64 {
     measure(&render_alone(&alone(parent), raw))
 }
 
 /// Returns the bytes that `child` adds to [`measure_alone`]. It must be in the parent's format.
-pub(crate) fn measure_difference<'t>(
+pub fn measure_difference<'t>(
     release: GardenerRelease,
     (parent, raw_parent): (&CloudProfile<'t>, RawObject<'_>),
     (child, raw_child): (&CloudProfile<'t>, RawObject<'_>),

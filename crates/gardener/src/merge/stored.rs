@@ -2,17 +2,17 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::canonical::{self, SerializationPurpose};
+use cpcap_base::model::schema;
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::base::model::schema;
-use crate::gardener::merge::prepare::remove_indices;
-use crate::gardener::merge::{DroppedVersions, RawObject};
+use crate::merge::prepare::remove_indices;
+use crate::merge::{DroppedVersions, RawObject};
 
 /// Renders a defaulted NamespacedCloudProfile as JSON, without the dropped entries. If `dropped` is
 /// `None`, preparation is skipped and empty lists are kept.
 #[must_use]
-pub(crate) fn stored(
+pub fn stored(
     object: RawObject<'_>,
     dropped: Option<&DroppedVersions>,
     purpose: SerializationPurpose,

@@ -1,17 +1,17 @@
 //! The custom verbs that a user needs to apply a NamespacedCloudProfile
 //! (`docs/gardener/namespacedcloudprofile.md#custom-verbs`).
 
+use cpcap_base::model::canonical::{self, SerializationPurpose};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::schema;
+use cpcap_base::release::{Behavior, GardenerRelease};
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::schema;
-use crate::base::release::{Behavior, GardenerRelease};
-use crate::gardener::merge::RawObject;
+use crate::merge::RawObject;
 
 /// A field that requires a custom RBAC verb.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Verb {
+pub struct Verb {
     /// The field of `spec`.
     pub field: &'static str,
     /// The verb on `namespacedcloudprofiles`, in lowercase as the API server checks it.
@@ -27,7 +27,7 @@ impl Verb {
 
     /// Returns the verb that older releases require for a node limit above the parent's. Without a
     /// `parent`, any new limit may require it.
-    pub(crate) fn for_limits(
+    pub fn for_limits(
         release: GardenerRelease,
         new: &CloudProfile<'_>,
         old: Option<&CloudProfile<'_>>,
@@ -45,7 +45,7 @@ impl Verb {
 
 /// Returns the verbs required to create or update an object.
 #[must_use]
-pub(crate) fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
+pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
     let new = decode_spec(new);
     let old = old.map(decode_spec);
     let needs = |verb: &Verb| match &old {

@@ -1,16 +1,16 @@
 //! Finds the edits that affect one pool.
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::{ManifestText, ValueContext};
+use cpcap_base::source::Place;
 use serde_json::Value as Json;
 
 use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
 use super::state::{FAULT_DOMAINS, PoolView};
 use super::triggers::{PoolPair, Section, Trigger, list_triggers};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::{ManifestText, ValueContext};
-use crate::base::source::Place;
-use crate::gardener::apply::field_at;
+use crate::apply::field_at;
 
 /// Longer values, such as certificates, are not quoted.
 const MAX_VALUE_LENGTH: usize = 60;

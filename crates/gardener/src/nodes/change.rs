@@ -1,13 +1,14 @@
 //! What happens to one worker pool, and why.
 
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::ManifestText;
+use cpcap_base::source::Place;
+
 use super::range::NodeRange;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ManifestText;
-use crate::base::source::Place;
 
 /// What happens to the existing nodes of a pool. Zones can shrink independently of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum NodeAction {
+pub enum NodeAction {
     Delete,
     /// Every node is drained and replaced.
     Roll,
@@ -21,7 +22,7 @@ pub(crate) enum NodeAction {
 
 /// When a change reaches the nodes, earliest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum NodeTiming {
+pub enum NodeTiming {
     Immediate,
     /// When the unchanged manifest is applied again.
     NextApply,
@@ -31,7 +32,7 @@ pub(crate) enum NodeTiming {
 
 /// What a changed field does by itself, strongest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum NodeEffect {
+pub enum NodeEffect {
     /// Creates or deletes the pool.
     Existence,
     /// Replaces the nodes, whatever the update strategy.
@@ -45,7 +46,7 @@ pub(crate) enum NodeEffect {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum CauseKind {
+pub enum CauseKind {
     /// The values are `None` if they are unset.
     Value {
         before: Option<ManifestText>,
@@ -81,7 +82,7 @@ pub(crate) enum CauseKind {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct NodeCause {
+pub struct NodeCause {
     pub effect: NodeEffect,
     pub kind: CauseKind,
     /// The path of the field. It starts at the pool, unless it starts with `spec` or `metadata`.
@@ -94,7 +95,7 @@ pub(crate) struct NodeCause {
 
 /// The size of a zone. `None` means that the pool does not have the zone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ZoneChange {
+pub struct ZoneChange {
     /// Empty for an undivided pool.
     pub name: String,
     pub before: Option<NodeRange>,
@@ -103,7 +104,7 @@ pub(crate) struct ZoneChange {
 
 impl ZoneChange {
     /// The nodes that are removed at once, given that the count is anywhere in the old range.
-    pub(crate) fn removed_nodes(&self) -> NodeRange {
+    pub fn removed_nodes(&self) -> NodeRange {
         let before = self.before.unwrap_or_default();
         let limit = self.after.unwrap_or_default().maximum;
         NodeRange {
@@ -116,7 +117,7 @@ impl ZoneChange {
 /// The zones whose shares of `maxSurge` and `maxUnavailable` are both 0. The machine controller
 /// then drains one node at a time without a surge node, although the pool does not allow that.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SurgeShortfall {
+pub struct SurgeShortfall {
     /// Never empty.
     pub zones: Vec<String>,
     /// The lowest `maxSurge` that gives each of them a surge node.
@@ -124,7 +125,7 @@ pub(crate) struct SurgeShortfall {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct PoolChange {
+pub struct PoolChange {
     pub name: String,
     /// The pool's name in the new manifest, or in the old one if it is deleted.
     pub place: Place,
@@ -147,21 +148,21 @@ pub(crate) struct PoolChange {
 
 impl PoolChange {
     /// Whether nodes are replaced or updated in place.
-    pub(crate) fn updates_nodes(&self) -> bool {
+    pub fn updates_nodes(&self) -> bool {
         matches!(self.action, NodeAction::Roll | NodeAction::InPlace)
     }
 
     /// Whether anything but the pool's size changes.
-    pub(crate) fn has_action(&self) -> bool {
+    pub fn has_action(&self) -> bool {
         self.action != NodeAction::None || self.restarts_kubelet
     }
 
-    pub(crate) fn removed_nodes(&self) -> NodeRange {
+    pub fn removed_nodes(&self) -> NodeRange {
         self.zones.iter().map(ZoneChange::removed_nodes).sum()
     }
 
     /// The size of the whole pool before and after the change.
-    pub(crate) fn sizes(&self) -> Revisions<NodeRange> {
+    pub fn sizes(&self) -> Revisions<NodeRange> {
         Revisions {
             old: self.zones.iter().filter_map(|zone| zone.before).sum(),
             new: self.zones.iter().filter_map(|zone| zone.after).sum(),
@@ -169,7 +170,7 @@ impl PoolChange {
     }
 
     /// The causes of the action.
-    pub(crate) fn action_causes(&self) -> impl Iterator<Item = &NodeCause> {
+    pub fn action_causes(&self) -> impl Iterator<Item = &NodeCause> {
         self.causes.iter().filter(|cause| match cause.effect {
             NodeEffect::Existence | NodeEffect::Replace | NodeEffect::Update => true,
             NodeEffect::Unknown => self.action == NodeAction::Unknown,
@@ -179,7 +180,7 @@ impl PoolChange {
     }
 
     /// The causes of the changed sizes.
-    pub(crate) fn size_causes(&self) -> impl Iterator<Item = &NodeCause> {
+    pub fn size_causes(&self) -> impl Iterator<Item = &NodeCause> {
         self.causes.iter().filter(|cause| cause.effect == NodeEffect::Resize)
     }
 }

@@ -2,6 +2,10 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::model::shoot::UpdateStrategy;
+use cpcap_base::pairing::number_repeats;
+use cpcap_base::sort::StableSort as _;
+
 use super::causes::{CauseCollector, kubernetes_effect};
 use super::change::{
     CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, ZoneChange,
@@ -10,15 +14,12 @@ use super::operations::RequestedOperations;
 use super::range::NodeRange;
 use super::state::{PoolState, PoolView, ShootState};
 use super::triggers::PoolPair;
-use crate::base::model::shoot::UpdateStrategy;
-use crate::base::pairing::number_repeats;
-use crate::base::sort::StableSort as _;
-use crate::gardener::apply::field_at;
-use crate::gardener::provider;
+use crate::apply::field_at;
+use crate::provider;
 
 /// What may differ between two states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ComparisonScope {
+pub enum ComparisonScope {
     Everything,
     /// The manifest is unchanged, so only the profile and the versions resolved from it can differ.
     Profile,
@@ -36,18 +37,18 @@ impl NodeAction {
     }
 
     /// The action for a pool whose image version changes.
-    pub(crate) fn for_image_update(pool: &PoolState<'_>) -> Self {
+    pub fn for_image_update(pool: &PoolState<'_>) -> Self {
         Self::for_effect(NodeEffect::Update, pool)
     }
 
     /// The action for a pool whose Kubernetes version changes.
-    pub(crate) fn for_kubernetes_update(before: &str, after: &str, pool: &PoolState<'_>) -> Self {
+    pub fn for_kubernetes_update(before: &str, after: &str, pool: &PoolState<'_>) -> Self {
         Self::for_effect(kubernetes_effect(before, after), pool)
     }
 }
 
 /// Returns the affected pools: those of `new` in order, then the deleted ones.
-pub(crate) fn compare_pools<'a>(
+pub fn compare_pools<'a>(
     old: &ShootState<'a>,
     new: &ShootState<'a>,
     scope: ComparisonScope,
@@ -83,12 +84,12 @@ pub(crate) fn compare_pools<'a>(
 }
 
 /// The changes for a new Shoot.
-pub(crate) fn create_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
+pub fn create_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
     change_whole_shoot(shoot, NodeAction::Create)
 }
 
 /// The changes for a deleted Shoot.
-pub(crate) fn delete_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
+pub fn delete_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
     change_whole_shoot(shoot, NodeAction::Delete)
 }
 

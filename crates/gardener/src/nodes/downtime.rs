@@ -1,8 +1,8 @@
 //! Measures the downtime that other hours add to weekly hibernation schedules.
 
-use crate::base::model::cron::WeeklySchedule;
-use crate::base::model::time::{SECONDS_PER_DAY, Time};
-use crate::base::revisions::Revisions;
+use cpcap_base::model::cron::WeeklySchedule;
+use cpcap_base::model::time::{SECONDS_PER_DAY, Time};
+use cpcap_base::revisions::Revisions;
 
 const SECONDS_PER_WEEK: i64 = 7 * SECONDS_PER_DAY;
 

@@ -2,20 +2,21 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::cron::{CronExpression, Recurrence};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+
 use super::downtime::{SleepSchedule, measure_added_downtime};
 use super::range::NodeRange;
 use super::state::ShootState;
-use crate::base::model::cron::{CronExpression, Recurrence};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
 
 /// A schedule that moves further than this counts as a new one.
 const MAX_MOVED_MINUTES: usize = 180;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Hibernation {
+pub struct Hibernation {
     pub kind: HibernationKind,
     pub wake: WakeUp,
     /// The nodes that hibernating removes.
@@ -27,7 +28,7 @@ pub(crate) struct Hibernation {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum HibernationKind {
+pub enum HibernationKind {
     Now,
     /// The schedules gain a `start`, or lose an `end`.
     Scheduled {
@@ -47,7 +48,7 @@ pub(crate) enum HibernationKind {
 
 /// What ends a hibernation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum WakeUp {
+pub enum WakeUp {
     /// No schedule does.
     Never,
     /// A schedule does, at this time if it can be determined.
@@ -56,7 +57,7 @@ pub(crate) enum WakeUp {
 
 impl Hibernation {
     /// Whether the Shoot is shut down at a time when it would otherwise run.
-    pub(crate) fn adds_downtime(&self) -> bool {
+    pub fn adds_downtime(&self) -> bool {
         !matches!(self.kind, HibernationKind::LessOften | HibernationKind::Unscheduled)
     }
 }
@@ -122,7 +123,7 @@ fn measure_move(shoots: Revisions<&ShootState<'_>>, now: Time) -> Option<usize> 
 }
 
 /// Returns an immediate hibernation, a change of the schedules, or both.
-pub(crate) fn compare_hibernation<'a>(
+pub fn compare_hibernation<'a>(
     old: &ShootState<'a>,
     new: &ShootState<'a>,
     now: Time,

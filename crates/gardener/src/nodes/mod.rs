@@ -17,14 +17,12 @@ mod surge;
 mod triggers;
 mod values;
 
-pub(crate) use change::{
+pub use change::{
     CauseKind, NodeAction, NodeCause, NodeEffect, NodeTiming, PoolChange, SurgeShortfall,
 };
-pub(crate) use compare::{ComparisonScope, compare_pools, create_pools, delete_pools};
-pub(crate) use hibernation::{Hibernation, HibernationKind, WakeUp, compare_hibernation};
-pub(crate) use operations::{list_maintenance_effects, requests_maintenance};
-pub(crate) use range::NodeRange;
-pub(crate) use removal::{
-    DeletionObstacle, PoolRemoval, find_deletion_obstacle, find_removed_pools,
-};
-pub(crate) use state::{PoolState, ProfileNodeSettings, ShootState, is_hibernated};
+pub use compare::{ComparisonScope, compare_pools, create_pools, delete_pools};
+pub use hibernation::{Hibernation, HibernationKind, WakeUp, compare_hibernation};
+pub use operations::{list_maintenance_effects, requests_maintenance};
+pub use range::NodeRange;
+pub use removal::{DeletionObstacle, PoolRemoval, find_deletion_obstacle, find_removed_pools};
+pub use state::{PoolState, ProfileNodeSettings, ShootState, is_hibernated};

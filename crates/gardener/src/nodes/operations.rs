@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::causes::kubernetes_effect;
 use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
 use super::state::{PoolState, ShootState};
-use crate::gardener::maintenance::Cluster;
+use crate::maintenance::Cluster;
 
 const OPERATION: &str = "gardener.cloud/operation";
 const MAINTAIN: &str = "maintain";
@@ -16,12 +16,12 @@ const ANNOTATIONS: [(&str, NodeTiming); 2] = [
 ];
 
 /// Whether a Shoot asks for maintenance to run at once. That operation cannot be combined with others.
-pub(crate) fn requests_maintenance(shoot: &ShootState<'_>) -> bool {
+pub fn requests_maintenance(shoot: &ShootState<'_>) -> bool {
     shoot.annotation(OPERATION).string().value.trim() == MAINTAIN
 }
 
 /// Returns the effect on each pool that a maintenance window updates from `cluster` to `maintained`.
-pub(crate) fn list_maintenance_effects<'a>(
+pub fn list_maintenance_effects<'a>(
     cluster: &Cluster<'a>,
     maintained: &Cluster<'a>,
 ) -> Vec<(&'a str, NodeEffect)> {

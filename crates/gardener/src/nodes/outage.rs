@@ -1,13 +1,14 @@
 //! Whether the rollout budget of a pool keeps any of its nodes running.
 
+use cpcap_base::model::shoot::UpdateStrategy;
+
 use super::range::{NodeRange, RolloutBudget};
 use super::state::PoolState;
-use crate::base::model::shoot::UpdateStrategy;
 
 impl PoolState<'_> {
     /// The sizes at which a rollout may drain all nodes together. A pool that runs a single node,
     /// or none, is not expected to stay available, so it counts only if every size is affected.
-    pub(crate) fn outage_sizes(&self) -> Option<NodeRange> {
+    pub fn outage_sizes(&self) -> Option<NodeRange> {
         if self.strategy == UpdateStrategy::ManualInPlace {
             return None;
         }

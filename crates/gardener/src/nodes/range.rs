@@ -4,17 +4,16 @@ use std::fmt;
 use std::iter::Sum;
 use std::ops::AddAssign;
 
+use cpcap_base::model::cursor::IntOrString;
+use cpcap_base::model::shoot::Worker;
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::base::model::cursor::IntOrString;
-use crate::base::model::shoot::Worker;
 
 /// The bounds of a node count.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema,
 )]
-pub(crate) struct NodeRange {
+pub struct NodeRange {
     /// The lowest number of nodes.
     pub minimum: u64,
     /// The highest number of nodes.
@@ -22,12 +21,12 @@ pub(crate) struct NodeRange {
 }
 
 impl NodeRange {
-    pub(crate) fn exactly(count: u64) -> Self {
+    pub fn exactly(count: u64) -> Self {
         Self { minimum: count, maximum: count }
     }
 
     /// `3–9 nodes`, `up to 5 nodes` or `1 node`.
-    pub(crate) fn describe(self) -> String {
+    pub fn describe(self) -> String {
         let noun = if self.maximum == 1 { "node" } else { "nodes" };
         match (self.minimum, self.maximum) {
             (_, 0) => "no nodes".to_owned(),
@@ -79,7 +78,7 @@ impl Sum for NodeRange {
 
 /// `maxSurge` or `maxUnavailable`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RolloutBudget {
+pub enum RolloutBudget {
     /// Divided among the zones. The first zones get the remainder.
     Nodes(u64),
     /// Applies to each zone.

@@ -2,14 +2,15 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::source::Place;
+
 use super::state::ShootState;
-use crate::base::model::cursor::Cursor;
-use crate::base::source::Place;
-use crate::gardener::apply::field_at;
+use crate::apply::field_at;
 
 /// A pool that could have nodes, and no longer can.
 #[derive(Clone, Debug)]
-pub(crate) struct PoolRemoval {
+pub struct PoolRemoval {
     pub name: String,
     /// Whether the pool stays, with a `maximum` of 0.
     pub is_scaled_to_zero: bool,
@@ -18,7 +19,7 @@ pub(crate) struct PoolRemoval {
 }
 
 /// Includes the pools of a hibernated Shoot, which are missing when it wakes.
-pub(crate) fn find_removed_pools(old: &ShootState<'_>, new: &ShootState<'_>) -> Vec<PoolRemoval> {
+pub fn find_removed_pools(old: &ShootState<'_>, new: &ShootState<'_>) -> Vec<PoolRemoval> {
     let pools = new.pools.iter().zip(new.workers());
     let remaining: HashMap<_, _> =
         pools.map(|(pool, worker)| (pool.name, (pool.size, worker.field("maximum")))).collect();
@@ -42,13 +43,13 @@ pub(crate) fn find_removed_pools(old: &ShootState<'_>, new: &ShootState<'_>) -> 
 
 /// Why the API server rejects the deletion of a Shoot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum DeletionObstacle {
+pub enum DeletionObstacle {
     NoConfirmation,
     /// The control plane is moving to another Seed.
     Migration,
 }
 
-pub(crate) fn find_deletion_obstacle(shoot: Cursor<'_>) -> Option<DeletionObstacle> {
+pub fn find_deletion_obstacle(shoot: Cursor<'_>) -> Option<DeletionObstacle> {
     let operation = field_at(shoot, "status.lastOperation");
     let is_migrating = match *operation.field("type").string() {
         "Migrate" => true,

@@ -2,19 +2,20 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::{Shoot, UpdateStrategy, Worker};
+use cpcap_base::model::version::Version;
+use cpcap_base::source::{FileId, Place};
+
 use super::change::NodeEffect;
 use super::range::{NodeRange, RolloutBudget};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
-use crate::base::model::version::Version;
-use crate::base::source::{FileId, Place};
-use crate::gardener::apply::field_at;
-use crate::gardener::provider;
-use crate::gardener::provider::node_rules::InPlaceSupport;
+use crate::apply::field_at;
+use crate::provider;
+use crate::provider::node_rules::InPlaceSupport;
 
 /// A worker pool after defaulting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct PoolState<'a> {
+pub struct PoolState<'a> {
     pub name: &'a str,
     pub machine_type: &'a str,
     /// Empty if it is omitted and the profile is unknown, as is the version.
@@ -35,7 +36,7 @@ pub(crate) struct PoolState<'a> {
 
 impl<'a> PoolState<'a> {
     /// Reads the pools of a defaulted Shoot, in order.
-    pub(crate) fn read_all(shoot: &Shoot<'a>) -> Vec<Self> {
+    pub fn read_all(shoot: &Shoot<'a>) -> Vec<Self> {
         shoot.workers.iter().map(|worker| Self::read(shoot, worker)).collect()
     }
 
@@ -68,7 +69,7 @@ impl<'a> PoolState<'a> {
         }
     }
 
-    pub(crate) fn is_in_place(&self) -> bool {
+    pub fn is_in_place(&self) -> bool {
         self.strategy != UpdateStrategy::AutoRolling
     }
 
@@ -79,7 +80,7 @@ impl<'a> PoolState<'a> {
 
 /// One revision of a Shoot.
 #[derive(Debug)]
-pub(crate) struct ShootState<'a> {
+pub struct ShootState<'a> {
     pub file: FileId,
     /// Supplies the fields that [`PoolState`] does not have, and all locations.
     pub object: Cursor<'a>,
@@ -108,7 +109,7 @@ impl<'a> ShootState<'a> {
     }
 
     /// Without a profile nothing is defaulted, but a pool still keeps an image that it omits.
-    pub(crate) fn keep_omitted_images(&mut self, stored: &Self) {
+    pub fn keep_omitted_images(&mut self, stored: &Self) {
         let stored: HashMap<_, _> = stored.pools.iter().map(|pool| (pool.name, pool)).collect();
         for pool in self.pools.iter_mut().filter(|pool| pool.image_version.is_empty()) {
             if let Some(old) = stored.get(pool.name)
@@ -120,7 +121,7 @@ impl<'a> ShootState<'a> {
         }
     }
 
-    pub(crate) fn is_hibernated(&self) -> bool {
+    pub fn is_hibernated(&self) -> bool {
         is_hibernated(self.object)
     }
 
@@ -131,7 +132,7 @@ impl<'a> ShootState<'a> {
 
 /// The parts of a profile that reach the nodes of existing Shoots, with the file of each.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ProfileNodeSettings<'a> {
+pub struct ProfileNodeSettings<'a> {
     /// The `spec` of the CloudProfile, which may be the parent.
     pub cloud_profile: (FileId, Cursor<'a>),
     /// The `spec` of the NamespacedCloudProfile.
@@ -159,7 +160,7 @@ impl<'a> ProfileNodeSettings<'a> {
     }
 
     /// Whether a Shoot can be affected even though none of its versions changes.
-    pub(crate) fn differs_from(&self, other: &Self) -> bool {
+    pub fn differs_from(&self, other: &Self) -> bool {
         let [domains, other_domains] =
             [self, other].map(|profile| field_at(profile.cloud_profile.1, FAULT_DOMAINS));
         let mut bundles = self.ca_bundles().into_iter().zip(other.ca_bundles());
@@ -170,7 +171,7 @@ impl<'a> ProfileNodeSettings<'a> {
 
 pub(super) const FAULT_DOMAINS: &str = "providerConfig.countFaultDomains";
 
-pub(crate) fn is_hibernated(shoot: Cursor<'_>) -> bool {
+pub fn is_hibernated(shoot: Cursor<'_>) -> bool {
     *field_at(shoot, "spec.hibernation.enabled").boolean() == Some(true)
 }
 

@@ -7,9 +7,9 @@ use serde_json::Value as Json;
 use super::change::NodeEffect::{self, Replace, RestartKubelet, Unknown, Update};
 use super::state::PoolView;
 use super::values;
-use crate::base::model::cursor::Cursor;
-use crate::gardener::provider::node_rules::{NodeRules, NodeTrigger, TriggerField};
+use crate::provider::node_rules::{NodeRules, NodeTrigger, TriggerField};
 use Section::{Cluster, Kubelet, Pool};
+use cpcap_base::model::cursor::Cursor;
 
 /// Where the path of a trigger starts.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! Reduces each trigger field to the value that Gardener compares.
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::quantity::Quantity;
 use serde_json::{Map, Value as Json, json};
 
 use super::state::PoolView;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::duration::Duration;
-use crate::base::model::quantity::Quantity;
-use crate::gardener::provider::node_rules::{prune_empty, to_json};
+use crate::provider::node_rules::{prune_empty, to_json};
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "pid", "ephemeralStorage"];
 const RESERVED_DEFAULTS: [(&str, &str); 3] = [("cpu", "80m"), ("memory", "1Gi"), ("pid", "20k")];

@@ -1,10 +1,9 @@
 //! Decides whether a new entry in a list of `providerConfig` is harmless, whichever Shoots exist.
 
-use serde_json::Value;
-
-use crate::base::model::name::{
+use cpcap_base::model::name::{
     annotation_key_faults, label_value_faults, qualified_name_faults, subdomain_faults,
 };
+use serde_json::Value;
 
 /// The extension looks for these names if no load balancer class has the purpose.
 const PURPOSE_NAMES: [&str; 3] = ["default", "private", "vpn"];
@@ -13,7 +12,7 @@ const SERVER_GROUP_POLICIES: [&str; 4] =
     ["affinity", "anti-affinity", "soft-affinity", "soft-anti-affinity"];
 
 /// `collection` is the name of the list.
-pub(crate) fn is_harmless_addition(collection: &str, entry: &Value) -> bool {
+pub fn is_harmless_addition(collection: &str, entry: &Value) -> bool {
     match collection {
         "storageClasses" | "additional" => entry
             .as_object()

@@ -1,20 +1,21 @@
 //! The alicloud provider (`docs/gardener/providers/alicloud.md`). Images are regional, and the
 //! legacy format always implies amd64. There is no `WorkerConfig`.
 
-use crate::base::model::path::Path;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{
+use cpcap_base::model::path::Path;
+
+use crate::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::provider::fault::WebhookErrors;
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{
     self, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
 };
-use crate::gardener::provider::machine_names::Scheme;
-use crate::gardener::provider::mapping::CoreVersion;
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::regional::{self, RegionalProvider};
-use crate::gardener::provider::subnets::NetworkLayout;
-use crate::gardener::provider::{Provider, schema, worker_status};
+use crate::provider::machine_names::Scheme;
+use crate::provider::mapping::CoreVersion;
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::part::OTHER_KIND;
+use crate::provider::regional::{self, RegionalProvider};
+use crate::provider::subnets::NetworkLayout;
+use crate::provider::{Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::alicloud::NAME,

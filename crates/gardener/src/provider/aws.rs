@@ -1,26 +1,26 @@
 //! The aws provider, with one AMI per region and architecture or flavor
 //! (`docs/gardener/providers/aws.md`).
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::Path;
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::Path;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderImages};
-use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::lookup::ArtifactLookup;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::machine_names::Scheme;
-use crate::gardener::provider::mapping::{self, CoreVersion};
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::{
+use crate::merge::DEFAULT_ARCHITECTURE;
+use crate::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderImages};
+use crate::provider::fault::WebhookErrors;
+use crate::provider::lookup::ArtifactLookup;
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::machine_names::Scheme;
+use crate::provider::mapping::{self, CoreVersion};
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::node_rules::{
     InPlaceSupport, NodeRules, NodeTrigger, TriggerField, entries_mut, reduce_config,
     reduce_data_volumes, to_json,
 };
-use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::regional::{self, RegionalProvider};
-use crate::gardener::provider::subnets::NetworkLayout;
-use crate::gardener::provider::{Provider, schema, worker_status};
+use crate::provider::part::OTHER_KIND;
+use crate::provider::regional::{self, RegionalProvider};
+use crate::provider::subnets::NetworkLayout;
+use crate::provider::{Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::aws::NAME,

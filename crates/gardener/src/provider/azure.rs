@@ -3,39 +3,37 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use serde_json::{Map, Value as Json, json};
-
-use crate::base::finding::Severity;
-use crate::base::model::cloudprofile::{
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cloudprofile::{
     Capabilities, Capability, CloudProfile, Flavor as CoreFlavor, MachineType,
 };
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, declared_values};
-use crate::gardener::merge::{architecture_flavor, architecture_only};
-use crate::gardener::provider::child::NamespacedProfileConfig;
-use crate::gardener::provider::config::{
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
+use serde_json::{Map, Value as Json, json};
+
+use crate::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, declared_values};
+use crate::merge::{architecture_flavor, architecture_only};
+use crate::provider::child::NamespacedProfileConfig;
+use crate::provider::config::{
     self, ArchitectureAt, ImageReference, ProviderFieldNames, ProviderImages, ProviderVersion,
 };
-use crate::gardener::provider::entries::{self, ChildArchitectures, VersionEntries};
-use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{self, Artifact, ArtifactLookup, FlavorCandidate};
-use crate::gardener::provider::machine_names::Scheme;
-use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::{
+use crate::provider::entries::{self, ChildArchitectures, VersionEntries};
+use crate::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{self, Artifact, ArtifactLookup, FlavorCandidate};
+use crate::provider::machine_names::Scheme;
+use crate::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::node_rules::{
     InPlaceSupport, NodeRules, NodeTrigger, TriggerField, prune_empty, reduce_config,
     reduce_data_volumes, to_json,
 };
-use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
-use crate::gardener::provider::setting_lists::{
-    NAME, REGION, SettingList, SettingQuery, UsedEntry,
-};
-use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
-use crate::gardener::provider::subnets::NetworkLayout;
-use crate::gardener::provider::{
+use crate::provider::part::{OTHER_KIND, ProviderConfigSection};
+use crate::provider::setting_lists::{NAME, REGION, SettingList, SettingQuery, UsedEntry};
+use crate::provider::settings::{OfRegions, ProviderSettings};
+use crate::provider::subnets::NetworkLayout;
+use crate::provider::{
     IMAGES, PROVIDER_CONFIG, Provider, derive, gcp, schema, value_formats, worker_status,
 };
 
@@ -144,11 +142,11 @@ const REFERENCE_FIELDS: &[&str] = &["urn", "communityGalleryImageID", "sharedGal
 const DOMAINS: [&str; 2] = ["countFaultDomains", "countUpdateDomains"];
 
 /// The capability for accelerated networking.
-pub(crate) const NETWORKING: &str = "azure-networking";
+pub const NETWORKING: &str = "azure-networking";
 /// The capability value for accelerated network interfaces.
-pub(crate) const ACCELERATED: &str = "accelerated";
+pub const ACCELERATED: &str = "accelerated";
 /// The capability value for non-accelerated network interfaces.
-pub(crate) const BASIC: &str = "basic";
+pub const BASIC: &str = "basic";
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     if let Some(config) = mapping.part {

@@ -3,11 +3,12 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::short_strings::strings_equal;
-use crate::base::source::Span;
-use crate::gardener::capability::RowCache;
-use crate::gardener::provider::config::{ImageReference, ProviderVersion, RegionMapping};
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::short_strings::strings_equal;
+use cpcap_base::source::Span;
+
+use crate::capability::RowCache;
+use crate::provider::config::{ImageReference, ProviderVersion, RegionMapping};
 
 /// A candidate flavor in an image lookup.
 #[derive(Clone, Debug)]
@@ -26,7 +27,7 @@ pub struct FlavorCandidate<'a, 't> {
 
 impl<'a, 't> FlavorCandidate<'a, 't> {
     /// Returns the candidate's row ID.
-    pub(crate) fn number(&self, rows: &mut RowCache<'_, 'a, 't>) -> usize {
+    pub fn number(&self, rows: &mut RowCache<'_, 'a, 't>) -> usize {
         match &self.capabilities {
             Cow::Borrowed(map) => rows.number(map),
             Cow::Owned(map) => rows.add(map),
@@ -58,7 +59,6 @@ pub(crate) fn flavors<'a, 't>(
 }
 
 /// Converts a legacy entry to a single candidate.
-#[must_use]
 pub(crate) fn legacy_format<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     capabilities: Capabilities<'t>,
@@ -75,7 +75,6 @@ pub(crate) fn legacy_format<'a, 't>(
 }
 
 /// Collects a region's legacy mappings, keeping the last one per architecture.
-#[must_use]
 pub(crate) fn by_architecture<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,

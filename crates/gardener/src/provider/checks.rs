@@ -2,9 +2,10 @@
 //! webhook, and some webhooks decode leniently (`docs/gardener/providers/README.md#webhooks` and
 //! `docs/gardener/providers/README.md#decoding`).
 
-use crate::base::model::cursor::Cursor;
-use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::mapping::ImageMapping;
+use cpcap_base::model::cursor::Cursor;
+
+use crate::provider::fault::WebhookErrors;
+use crate::provider::mapping::ImageMapping;
 
 #[derive(Debug)]
 pub struct ProviderChecks {

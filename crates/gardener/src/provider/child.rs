@@ -4,13 +4,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::gardener::provider::IMAGES;
-use crate::gardener::provider::config::{ProviderFlavor, ProviderImages};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::mapping::{
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+
+use crate::provider::IMAGES;
+use crate::provider::config::{ProviderFlavor, ProviderImages};
+use crate::provider::fault::{ImageVersionName, WebhookErrorKind, WebhookErrors};
+use crate::provider::mapping::{
     CoreVersion, ImageMapping, ListedFlavor, MappedVersion, VersionsByName, index_versions,
 };
 
@@ -36,7 +37,6 @@ pub(crate) struct ChildVersion<'a, 't> {
 }
 
 impl<'a, 't> NamespacedProfileConfig<'a, 't> {
-    #[must_use]
     pub(crate) fn new(mapping: ImageMapping<'a, 't>, parent: &'a CloudProfile<'t>) -> Self {
         let image_names = |images: &[MachineImage<'t>]| -> BTreeSet<&'t str> {
             images.iter().map(|image| *image.name).collect()
@@ -52,19 +52,16 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     }
 
     /// Whether the parent has an image.
-    #[must_use]
     pub(crate) fn parent_has_image(&self, image: &str) -> bool {
         self.parent_images.contains(image)
     }
 
     /// Whether the parent has a version.
-    #[must_use]
     pub(crate) fn parent_has(&self, version_id: ImageVersionName<'_>) -> bool {
         self.parent_versions.contains_key(&version_id.key())
     }
 
     /// Looks up an image version in the child.
-    #[must_use]
     pub(crate) fn own(
         &self,
         version_id: ImageVersionName<'_>,
@@ -194,7 +191,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
 
 /// An empty `providerConfig`, for children that have none.
 #[must_use]
-pub(crate) fn no_config<'t>(at: Span) -> ProviderImages<'t> {
+pub fn no_config<'t>(at: Span) -> ProviderImages<'t> {
     ProviderImages {
         at,
         images: Spanned::new(Vec::new(), at),

@@ -3,12 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::{self, Capabilities};
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::shared_list::{Named, Referencing, SharedList};
-use crate::base::source::Span;
-use crate::base::yaml::NodeId;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_base::model::cloudprofile::{self, Capabilities};
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::shared_list::{Named, Referencing, SharedList};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeId;
+
+use crate::merge::DEFAULT_ARCHITECTURE;
 
 /// A provider's image field names. Fields that the provider does not support are not read.
 #[derive(Debug)]
@@ -131,7 +132,6 @@ pub struct RegionMapping<'t> {
 }
 
 impl<'t> ProviderImages<'t> {
-    #[must_use]
     pub(crate) fn read(config: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let machine_type = |node: Cursor<'t>| MachineType {
             name: node.field("name").string(),
@@ -146,7 +146,7 @@ impl<'t> ProviderImages<'t> {
     }
 
     /// Iterates over the version entries of all images, each with its (image, version) indices.
-    pub(crate) fn entries(
+    pub fn entries(
         &self,
     ) -> impl Iterator<Item = ((usize, usize), &ProviderImage<'t>, &ProviderVersion<'t>)> {
         let images = self.images.iter().enumerate();
@@ -157,7 +157,7 @@ impl<'t> ProviderImages<'t> {
     }
 
     /// Lists the version entries that have any of some image references, each with its image.
-    pub(crate) fn find_referencing(
+    pub fn find_referencing(
         &self,
         references: &BTreeSet<&str>,
     ) -> Vec<(&ProviderImage<'t>, &ProviderVersion<'t>)> {
@@ -189,7 +189,6 @@ impl Referencing for ProviderVersion<'_> {
 
 impl<'t> ProviderImage<'t> {
     /// Parses an element of `machineImages`.
-    #[must_use]
     pub(crate) fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let versions =
             node.field("versions").optional_list(|node| ProviderVersion::read(node, fields));
@@ -234,20 +233,19 @@ impl<'t> ProviderVersion<'t> {
     }
 
     /// Whether the entry has version-level regions and no flavors.
-    #[must_use]
     pub(crate) fn is_legacy_format(&self) -> bool {
         self.flavors.is_empty() && !self.regions.is_empty()
     }
 
     /// Returns the legacy architecture, or the default if it is unset.
     #[must_use]
-    pub(crate) fn architecture(&self) -> &'t str {
+    pub fn architecture(&self) -> &'t str {
         self.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
     }
 
     /// Whether any image reference is non-empty.
     #[must_use]
-    pub(crate) fn has_reference(&self) -> bool {
+    pub fn has_reference(&self) -> bool {
         has_non_empty_reference(&self.references)
     }
 
@@ -263,33 +261,30 @@ impl<'t> ProviderVersion<'t> {
     }
 
     /// Whether Azure's legacy `acceleratedNetworking` is enabled.
-    pub(crate) fn is_accelerated(&self) -> bool {
+    pub fn is_accelerated(&self) -> bool {
         self.accelerated_networking.value == Some(true)
     }
 
     /// Returns the legacy region list, followed by each flavor's list with the flavor index.
-    pub(crate) fn region_lists(
-        &self,
-    ) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
+    pub fn region_lists(&self) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
         let flavors = self.flavors.iter().enumerate();
         let flavor_lists = flavors.map(|(index, flavor)| (Some(index), flavor.regions.as_slice()));
         std::iter::once((None, self.regions.as_slice())).chain(flavor_lists)
     }
 
     /// The references that apply to every region, in both formats.
-    pub(crate) fn global_references(&self) -> impl Iterator<Item = &ImageReference<'t>> {
+    pub fn global_references(&self) -> impl Iterator<Item = &ImageReference<'t>> {
         self.references.iter().chain(self.flavors.iter().flat_map(|flavor| &flavor.references))
     }
 
     /// All region mappings, in both formats.
-    pub(crate) fn mappings(&self) -> impl Iterator<Item = &RegionMapping<'t>> {
+    pub fn mappings(&self) -> impl Iterator<Item = &RegionMapping<'t>> {
         self.region_lists().flat_map(|(_, list)| list)
     }
 }
 
 impl ProviderFlavor<'_> {
     /// Whether any image reference is non-empty.
-    #[must_use]
     pub(crate) fn has_reference(&self) -> bool {
         has_non_empty_reference(&self.references)
     }
@@ -298,7 +293,7 @@ impl ProviderFlavor<'_> {
 impl<'t> RegionMapping<'t> {
     /// Returns the legacy architecture.
     #[must_use]
-    pub(crate) fn architecture(&self) -> &'t str {
+    pub fn architecture(&self) -> &'t str {
         self.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
     }
 }

@@ -3,11 +3,12 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use crate::base::model::cloudprofile::{CloudProfile, Flavor as CoreFlavor};
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::gardener::merge::architecture_flavor;
-use crate::gardener::provider::config::{ProviderFlavor, ProviderImages, ProviderVersion};
+use cpcap_base::model::cloudprofile::{CloudProfile, Flavor as CoreFlavor};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+
+use crate::merge::architecture_flavor;
+use crate::provider::config::{ProviderFlavor, ProviderImages, ProviderVersion};
 
 /// Derives a version's flavors from its entries in source order. `None` leaves the version
 /// unchanged.
@@ -47,7 +48,6 @@ pub(crate) fn overwrite_flavors<'t>(
 }
 
 /// Copies provider flavors unchanged.
-#[must_use]
 pub(crate) fn copy_flavors<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
     let core = |flavor: &ProviderFlavor<'t>| CoreFlavor {
         at: flavor.at,
@@ -58,7 +58,6 @@ pub(crate) fn copy_flavors<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor
 }
 
 /// Builds one flavor per architecture, sorted, each with the span of its first occurrence.
-#[must_use]
 pub(crate) fn flavors_per_architecture<'t>(
     architectures: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Vec<CoreFlavor<'t>> {

@@ -4,13 +4,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::provider::child::NamespacedProfileConfig;
-use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrors};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping};
-use crate::gardener::provider::{CORE_IMAGES, IMAGES};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::provider::child::NamespacedProfileConfig;
+use crate::provider::config::ProviderVersion;
+use crate::provider::fault::{ImageVersionName, WebhookErrors};
+use crate::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping};
+use crate::provider::{CORE_IMAGES, IMAGES};
 
 /// A profile version and all its `providerConfig` entries.
 pub(super) struct VersionEntries<'a, 't> {

@@ -2,15 +2,16 @@
 //! (`docs/gardener/providers/others.md`). Its validation code is never called, so workers use
 //! the entries unchecked.
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::provider::checks::{ProviderChecks, ValidatingComponent};
-use crate::gardener::provider::config::ProviderFieldNames;
-use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
-use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::{Provider, schema};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::provider::checks::{ProviderChecks, ValidatingComponent};
+use crate::provider::config::ProviderFieldNames;
+use crate::provider::fault::WebhookErrors;
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{self, ArtifactLookup, LookupStrategy};
+use crate::provider::mapping::{self, ImageMapping};
+use crate::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::equinixmetal::NAME,

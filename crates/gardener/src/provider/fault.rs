@@ -3,12 +3,12 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, HashSet};
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::release::GardenerRelease;
-use crate::base::source::Span;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::source::Span;
 
 /// A provider validation error.
 #[derive(Clone, Debug)]
@@ -31,12 +31,12 @@ pub struct ImageVersionName<'t> {
 
 impl<'t> ImageVersionName<'t> {
     /// Refers to a whole image.
-    pub(crate) fn for_image(image: &'t str) -> Self {
+    pub fn for_image(image: &'t str) -> Self {
         Self { image, version: "" }
     }
 
     /// The name and version as a map key.
-    pub(crate) fn key(self) -> (&'t str, &'t str) {
+    pub fn key(self) -> (&'t str, &'t str) {
         (self.image, self.version)
     }
 }
@@ -54,7 +54,6 @@ impl<'t> TruncatedNames<'t> {
     const MOST: usize = 5;
 
     /// Keeps the first few of `count` names without consuming the rest.
-    #[must_use]
     pub(crate) fn new(names: impl Iterator<Item = &'t str>, count: usize) -> Self {
         // "and 1 more" is not shorter than the name.
         let shown = if count <= Self::MOST + 1 { count } else { Self::MOST };
@@ -62,7 +61,7 @@ impl<'t> TruncatedNames<'t> {
     }
 
     #[must_use]
-    pub(crate) fn count(&self) -> usize {
+    pub fn count(&self) -> usize {
         self.first.len() + self.more
     }
 }
@@ -465,13 +464,11 @@ impl<'t> WebhookErrors<'t> {
     }
 
     /// Whether no errors have been recorded.
-    #[must_use]
     pub(crate) fn is_empty(&self) -> bool {
         self.found.is_empty()
     }
 
     /// Returns the errors in the order they were recorded.
-    #[must_use]
     pub(crate) fn into_found(self) -> Vec<WebhookError<'t>> {
         self.found
     }

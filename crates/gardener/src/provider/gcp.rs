@@ -2,29 +2,29 @@
 //! (`docs/gardener/providers/gcp.md`). ironcore-metal reuses everything except the schema, flavor
 //! derivation and merging.
 
+use cpcap_base::model::cloudprofile::Flavor as CoreFlavor;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::cloudprofile::Flavor as CoreFlavor;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
-use crate::gardener::provider::child::NamespacedProfileConfig;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::entries::{self, ChildArchitectures, VersionEntries};
-use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{self, ArtifactLookup, FlavorCandidate};
-use crate::gardener::provider::machine_names::Scheme;
-use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::{
+use crate::merge::{DEFAULT_ARCHITECTURE, architecture_only};
+use crate::provider::child::NamespacedProfileConfig;
+use crate::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::provider::entries::{self, ChildArchitectures, VersionEntries};
+use crate::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{self, ArtifactLookup, FlavorCandidate};
+use crate::provider::machine_names::Scheme;
+use crate::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::node_rules::{
     InPlaceSupport, NodeRules, NodeTrigger, TriggerField, entries_mut, reduce_config,
     reduce_data_volumes,
 };
-use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::subnets::NetworkLayout;
-use crate::gardener::provider::{IMAGES, Provider, derive, schema, worker_status};
+use crate::provider::part::OTHER_KIND;
+use crate::provider::subnets::NetworkLayout;
+use crate::provider::{IMAGES, Provider, derive, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::gcp::NAME,

@@ -2,15 +2,13 @@
 //! (`docs/gardener/providers/others.md`). The webhook checks only zones and reports no field path.
 //! `providerConfig` is not decoded until a worker is created.
 
-use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
-use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{
-    self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
-};
-use crate::gardener::provider::mapping::ImageMapping;
-use crate::gardener::provider::{Provider, SPEC};
+use crate::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
+use crate::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact};
+use crate::provider::mapping::ImageMapping;
+use crate::provider::{Provider, SPEC};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: "hcloud",

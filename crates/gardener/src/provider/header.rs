@@ -2,14 +2,15 @@
 //! (`docs/gardener/providers/README.md#decoding`). Keys are case-insensitive, and values must be
 //! strings.
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::schema::{self, Field, Omit, Shape, Type};
-use crate::base::source::Span;
-use crate::base::yaml::NodeValue;
-use crate::gardener::provider::{Provider, value_formats};
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::schema::{self, Field, Omit, Shape, Type};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeValue;
+
+use crate::provider::{Provider, value_formats};
 
 /// The expected kind of a profile's `providerConfig`.
-pub(crate) const CONFIG_KIND: &str = "CloudProfileConfig";
+pub const CONFIG_KIND: &str = "CloudProfileConfig";
 
 const VERSION: &str = "v1alpha1";
 /// The API version of an extension's internal types.
@@ -50,7 +51,6 @@ pub(crate) enum HeaderField {
 }
 
 impl<'t> ConfigHeader<'t> {
-    #[must_use]
     pub(crate) fn read(config: Cursor<'t>) -> Self {
         let api_version = read_string(config, "apiVersion");
         let kind = read_string(config, "kind");
@@ -65,25 +65,21 @@ impl<'t> ConfigHeader<'t> {
 
     /// Whether `providerConfig` is an object, any header fields are strings, and `apiVersion` is
     /// well-formed.
-    #[must_use]
     pub(crate) fn is_readable(&self) -> bool {
         self.readable && self.group_version().is_some()
     }
 
     /// Whether both a version and a kind are specified.
-    #[must_use]
     pub(crate) fn is_complete(&self) -> bool {
         self.has_version() && !self.kind.unwrap_or_default().is_empty()
     }
 
     /// Whether its `apiVersion` has a version.
-    #[must_use]
     pub(crate) fn has_version(&self) -> bool {
         self.group_version().is_some_and(|(_, version)| !version.is_empty())
     }
 
     /// Resolves the header, applying the extension's defaults for omitted fields.
-    #[must_use]
     pub(crate) fn names(&self, provider: &Provider) -> HeaderField {
         if !self.readable {
             return HeaderField::Config;
@@ -114,7 +110,6 @@ impl<'t> ConfigHeader<'t> {
     }
 
     /// Returns the schema that the header refers to.
-    #[must_use]
     pub(crate) fn named_type(&self, provider: &Provider) -> Option<&'static Type> {
         match self.names(provider) {
             HeaderField::Config => provider.config,

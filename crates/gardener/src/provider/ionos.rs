@@ -1,11 +1,9 @@
 //! The ionos provider. Its webhook decodes `providerConfig` strictly but performs no further
 //! validation (`docs/gardener/providers/others.md`).
 
-use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::setting_lists::{
-    MACHINE_TYPE_OPTIONS, NAME, SettingList, UsedEntry,
-};
-use crate::gardener::provider::{Provider, schema};
+use crate::provider::checks::ProviderChecks;
+use crate::provider::setting_lists::{MACHINE_TYPE_OPTIONS, NAME, SettingList, UsedEntry};
+use crate::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::ionos::NAME,

@@ -2,25 +2,20 @@
 //! (`docs/gardener/providers/ironcore.md`). It does not support capabilities or mutate
 //! `spec.machineImages`.
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::name::label_faults;
-use crate::base::model::path::Path;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::child::NamespacedProfileConfig;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::entries::{self, VersionEntries};
-use crate::gardener::provider::fault::{ValueFormat, WebhookErrors};
-use crate::gardener::provider::lookup::{
-    self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
-};
-use crate::gardener::provider::mapping::{
-    self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
-};
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::setting_lists::{
-    NAME, SettingList, UsedEntry, list_storage_classes,
-};
-use crate::gardener::provider::{CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::name::label_faults;
+use cpcap_base::model::path::Path;
+
+use crate::capability::ARCHITECTURE;
+use crate::provider::child::NamespacedProfileConfig;
+use crate::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::provider::entries::{self, VersionEntries};
+use crate::provider::fault::{ValueFormat, WebhookErrors};
+use crate::provider::lookup::{self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact};
+use crate::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping, MappedVersion};
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::setting_lists::{NAME, SettingList, UsedEntry, list_storage_classes};
+use crate::provider::{CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::ironcore::NAME,

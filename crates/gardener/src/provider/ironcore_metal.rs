@@ -2,13 +2,14 @@
 //! mutation and merging, and decoding applies no defaults
 //! (`docs/gardener/providers/ironcore-metal.md`).
 
-use crate::base::model::cloudprofile::Flavor as CoreFlavor;
-use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::ironcore;
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::setting_lists::{NAME, SettingList};
-use crate::gardener::provider::{Provider, derive, gcp, schema};
+use cpcap_base::model::cloudprofile::Flavor as CoreFlavor;
+
+use crate::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::provider::ironcore;
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::part::OTHER_KIND;
+use crate::provider::setting_lists::{NAME, SettingList};
+use crate::provider::{Provider, derive, gcp, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::ironcore_metal::NAME,

@@ -1,15 +1,16 @@
 //! The kubevirt provider, with one source URL per version (`docs/gardener/providers/others.md`).
 //! Its webhook ignores unknown fields and reports paths relative to `providerConfig`.
 
-use crate::base::model::path::Path;
-use crate::gardener::provider::checks::{Decoding, ProviderChecks};
-use crate::gardener::provider::config::ProviderFieldNames;
-use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::legacy_only::KnownVersions;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::setting_lists::{NAME, SettingList};
-use crate::gardener::provider::{Provider, schema};
+use cpcap_base::model::path::Path;
+
+use crate::provider::checks::{Decoding, ProviderChecks};
+use crate::provider::config::ProviderFieldNames;
+use crate::provider::fault::WebhookErrors;
+use crate::provider::legacy_only::KnownVersions;
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::mapping::{self, ImageMapping};
+use crate::provider::setting_lists::{NAME, SettingList};
+use crate::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::kubevirt::NAME,

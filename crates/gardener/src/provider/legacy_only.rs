@@ -3,14 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::gardener::provider::config::ProviderImage;
-use crate::gardener::provider::fault::{
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
+
+use crate::provider::config::ProviderImage;
+use crate::provider::fault::{
     ImageVersionName, MissingProviderField, TruncatedNames, WebhookErrorKind, WebhookErrors,
 };
-use crate::gardener::provider::mapping::{self, MappedVersion, group_versions_by_image};
+use crate::provider::mapping::{self, MappedVersion, group_versions_by_image};
 
 /// The versions of each image of a profile.
 #[derive(Debug)]
@@ -18,7 +19,6 @@ pub(crate) struct KnownVersions<'t>(BTreeMap<&'t str, BTreeSet<&'t str>>);
 
 impl<'t> KnownVersions<'t> {
     /// Collects the versions from `spec.machineImages`.
-    #[must_use]
     pub(crate) fn new(core: &CloudProfile<'t>) -> Self {
         Self(group_versions_by_image(core))
     }

@@ -4,17 +4,18 @@
 use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::cursor::Spanned;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::lookup::{Artifact, Catalog, LookupStrategy};
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+
+use crate::capability::{ARCHITECTURE, declared_values};
+use crate::merge::architecture_only;
+use crate::provider::lookup::{Artifact, Catalog, LookupStrategy};
 
 /// A provider flavor or its legacy equivalent.
 #[derive(Clone, Debug)]
-pub(crate) struct FlavorListing<'t> {
+pub struct FlavorListing<'t> {
     /// The index in `capabilityFlavors`, or `None` for a legacy or missing entry.
     pub flavor: Option<usize>,
     /// The explicit or implied capabilities, or `None` if the image applies to all machine types.
@@ -32,7 +33,7 @@ type RegionListing<'a, 't> = (ListingKey<'t>, Option<Cow<'a, Capabilities<'t>>>,
 
 impl<'a, 't> Catalog<'a, 't> {
     /// Like [`Self::listing`], but only the rows have capabilities.
-    pub(crate) fn list_references(
+    pub fn list_references(
         &self,
         image: &str,
         version: &str,
@@ -105,7 +106,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Whether a row applies to the given architecture.
     #[must_use]
-    pub(crate) fn is_for(&self, line: &FlavorListing<'t>, architecture: &str) -> bool {
+    pub fn is_for(&self, line: &FlavorListing<'t>, architecture: &str) -> bool {
         let Some(capabilities) = &line.capabilities else {
             return true;
         };
@@ -118,7 +119,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Whether an image reference is the global fallback for regions without a mapping.
     #[must_use]
-    pub(crate) fn is_fallback(&self, artifact: &Artifact<'_>) -> bool {
+    pub fn is_fallback(&self, artifact: &Artifact<'_>) -> bool {
         self.provider()
             .fields
             .in_region

@@ -1,22 +1,22 @@
 //! The local provider, with one global container image per version or flavor
 //! (`docs/gardener/providers/local.md`). It does not mutate `spec.machineImages`.
 
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
 use serde_json::{Map, Value as Json, json};
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::child::NamespacedProfileConfig;
-use crate::gardener::provider::config::{
+use crate::provider::checks::ProviderChecks;
+use crate::provider::child::NamespacedProfileConfig;
+use crate::provider::config::{
     ImageReference, ProviderFieldNames, ProviderFlavor, ProviderImages, ProviderVersion,
 };
-use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
-use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules};
-use crate::gardener::provider::{IMAGES, Provider, schema, worker_status};
+use crate::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::provider::lookup::{self, ArtifactLookup, LookupStrategy};
+use crate::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::node_rules::{InPlaceSupport, NodeRules};
+use crate::provider::{IMAGES, Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::local::NAME,

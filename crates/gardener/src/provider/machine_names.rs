@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::base::hardware_words::{HOST_TYPE, METAL, split_keywords};
+use cpcap_base::hardware_words::{HOST_TYPE, METAL, split_keywords};
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
@@ -23,7 +23,7 @@ pub(crate) enum Scheme {
 
 /// A name, split into the part that its family shares and the part that gives its size.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MachineName<'t> {
+pub struct MachineName<'t> {
     scheme: Option<Scheme>,
     /// `m6g` or `Standard_D`. Without a scheme, the first word.
     series: &'t str,
@@ -35,7 +35,7 @@ pub(crate) struct MachineName<'t> {
 
 /// A processor that a naming scheme denotes with a letter.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct NamedProcessor {
+pub struct NamedProcessor {
     pub letter: char,
     /// The vendor or product, such as `Graviton`.
     pub name: &'static str,
@@ -43,7 +43,7 @@ pub(crate) struct NamedProcessor {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum NamedGpus {
+pub enum NamedGpus {
     Exactly(u64),
     AtLeastOne,
 }
@@ -53,7 +53,7 @@ fn is_digit(character: char) -> bool {
 }
 
 impl<'t> MachineName<'t> {
-    pub(crate) fn parse(provider: &str, name: &'t str) -> Self {
+    pub fn parse(provider: &str, name: &'t str) -> Self {
         Self::parse_by_scheme(provider, name).unwrap_or_else(|| {
             let (series, size) = name.split_at(name.find(SEPARATORS).unwrap_or(name.len()));
             Self { scheme: None, series, size, features: "" }
@@ -61,7 +61,7 @@ impl<'t> MachineName<'t> {
     }
 
     /// Whether the cloud has chosen the name by its documented scheme.
-    pub(crate) fn has_scheme(&self) -> bool {
+    pub fn has_scheme(&self) -> bool {
         self.scheme.is_some()
     }
 
@@ -100,7 +100,7 @@ impl<'t> MachineName<'t> {
     }
 
     /// What the sizes of one product line share. On GCP, that includes the class, as in `n2-highmem-`.
-    pub(crate) fn product_line(self) -> Cow<'t, str> {
+    pub fn product_line(self) -> Cow<'t, str> {
         match self.scheme {
             Some(Scheme::Gcp) => {
                 let class = self.size.split(is_digit).next().unwrap_or_default();
@@ -116,14 +116,14 @@ impl<'t> MachineName<'t> {
     }
 
     /// The `m` and the 6 of `m6i.large`, if the name follows a scheme that numbers its series.
-    pub(crate) fn lineage(self) -> Option<(&'t str, u32)> {
+    pub fn lineage(self) -> Option<(&'t str, u32)> {
         let (letters, rest) = self.series.split_at(self.scheme.and(self.series.find(is_digit))?);
         Some((letters, rest.split(|next| !is_digit(next)).next()?.parse().ok()?))
     }
 
     /// The absence of a letter proves nothing, because accelerated series have Arm processors without
     /// saying so.
-    pub(crate) fn processor(self) -> Option<NamedProcessor> {
+    pub fn processor(self) -> Option<NamedProcessor> {
         use Scheme::{Alicloud, Aws, Azure, Gcp};
         // The letter follows the generation or, on Azure, the number of CPUs.
         let suffix = match self.scheme? {
@@ -151,7 +151,7 @@ impl<'t> MachineName<'t> {
     }
 
     /// The 4 of `Standard_E16-4s_v5`, which has the memory of a size with 16 CPUs.
-    pub(crate) fn constrained_cpus(self) -> Option<u64> {
+    pub fn constrained_cpus(self) -> Option<u64> {
         if self.scheme != Some(Scheme::Azure) {
             return None;
         }
@@ -160,7 +160,7 @@ impl<'t> MachineName<'t> {
     }
 
     /// A share of a GPU counts as one, because that is what a node offers.
-    pub(crate) fn gpus(self) -> Option<NamedGpus> {
+    pub fn gpus(self) -> Option<NamedGpus> {
         let letters = self.series.split(is_digit).next()?;
         match self.scheme? {
             Scheme::Aws if matches!(letters, "g" | "gr" | "p") => Some(NamedGpus::AtLeastOne),
@@ -190,7 +190,7 @@ impl<'t> MachineName<'t> {
     }
 
     /// Whether the series has FPGAs, TPUs or video accelerators, which the clouds count as GPUs.
-    pub(crate) fn has_other_accelerators(self) -> bool {
+    pub fn has_other_accelerators(self) -> bool {
         match self.scheme {
             Some(Scheme::Azure) => matches!(self.series, "Standard_NM" | "Standard_NP"),
             Some(Scheme::Gcp) => matches!(self.series.split(is_digit).next(), Some("ct" | "tpu")),
@@ -199,7 +199,7 @@ impl<'t> MachineName<'t> {
     }
 
     /// Whether a pool can add GPUs, which the cloud's list does not show.
-    pub(crate) fn accepts_attached_gpus(self) -> bool {
+    pub fn accepts_attached_gpus(self) -> bool {
         self.scheme == Some(Scheme::Gcp) && self.series == "n1"
     }
 
@@ -216,6 +216,6 @@ impl<'t> MachineName<'t> {
 }
 
 /// See [`MachineName::family`].
-pub(crate) fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
+pub fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
     MachineName::parse(provider, name).family()
 }

@@ -4,28 +4,29 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::limit::Limit;
-use crate::base::model::cloudprofile::{
+use cpcap_base::limit::Limit;
+use cpcap_base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion,
 };
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::gardener::capability::{
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
+
+use crate::capability::{
     ARCHITECTURE, ARCHITECTURES, BitLayout, CapabilityRow, Vocabulary, declared_values,
 };
-use crate::gardener::provider::config::{
+use crate::provider::config::{
     ProviderFlavor, ProviderImage, ProviderImages, ProviderVersion, RegionMapping,
 };
-use crate::gardener::provider::fault::{
+use crate::provider::fault::{
     ImageVersionName, MissingProviderField, WebhookErrorKind, WebhookErrors,
 };
 
 /// A profile's image versions by image name and version.
-pub(crate) type VersionsByName<'a, 't> = BTreeMap<(&'t str, &'t str), &'a MachineImageVersion<'t>>;
+pub type VersionsByName<'a, 't> = BTreeMap<(&'t str, &'t str), &'a MachineImageVersion<'t>>;
 
 /// Indexes the versions in `spec.machineImages`. The last duplicate wins.
-pub(crate) fn index_versions<'a, 't>(profile: &'a CloudProfile<'t>) -> VersionsByName<'a, 't> {
+pub fn index_versions<'a, 't>(profile: &'a CloudProfile<'t>) -> VersionsByName<'a, 't> {
     let entries = profile.machine_images.iter().flat_map(|image| {
         image.versions.iter().map(|version| ((*image.name, *version.version()), version))
     });
@@ -33,7 +34,7 @@ pub(crate) fn index_versions<'a, 't>(profile: &'a CloudProfile<'t>) -> VersionsB
 }
 
 /// Collects the versions of each image in `spec.machineImages`, combining duplicate images.
-pub(crate) fn group_versions_by_image<'t>(
+pub fn group_versions_by_image<'t>(
     profile: &CloudProfile<'t>,
 ) -> BTreeMap<&'t str, BTreeSet<&'t str>> {
     let mut groups: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
@@ -64,7 +65,7 @@ pub struct ImageMapping<'a, 't> {
 
 impl<'a, 't> ImageMapping<'a, 't> {
     #[must_use]
-    pub(crate) fn new(
+    pub fn new(
         core: &'a CloudProfile<'t>,
         vocabulary: &'a Vocabulary<'t>,
         config: &'a ProviderImages<'t>,
@@ -101,14 +102,13 @@ impl<'a, 't> ImageMapping<'a, 't> {
     }
 
     /// Whether the profile defines capabilities.
-    #[must_use]
     pub(crate) fn has_vocabulary(&self) -> bool {
         !self.vocabulary.is_empty()
     }
 
     /// Returns the last provider image with the given name.
     #[must_use]
-    pub(crate) fn image(&self, name: &str) -> Option<MappedImage<'_, 't>> {
+    pub fn image(&self, name: &str) -> Option<MappedImage<'_, 't>> {
         let index = *self.images.get(name)?;
         Some(MappedImage {
             image: self.config.images.get(index)?,
@@ -117,14 +117,12 @@ impl<'a, 't> ImageMapping<'a, 't> {
     }
 
     /// Returns an empty placeholder for an image that is missing from `providerConfig`.
-    #[must_use]
     pub(crate) fn no_image(&self) -> MappedImage<'_, 't> {
         MappedImage { image: &self.empty_image, versions: &self.no_versions }
     }
 
     /// Returns a profile version's flavors, or a single unrestricted flavor if it lists none
     /// (`docs/gardener/providers/README.md#image-mappings`).
-    #[must_use]
     pub(crate) fn core_flavors(&self, version: &MachineImageVersion<'t>) -> Vec<ListedFlavor<'t>> {
         let flavor = |capabilities: Capabilities<'t>, span| ListedFlavor {
             row: self.layout.row(&capabilities),
@@ -143,12 +141,11 @@ impl<'a, 't> ImageMapping<'a, 't> {
 
     /// The row of a provider flavor.
     #[must_use]
-    pub(crate) fn row(&self, flavor: &ProviderFlavor<'t>) -> CapabilityRow<'t> {
+    pub fn row(&self, flavor: &ProviderFlavor<'t>) -> CapabilityRow<'t> {
         self.layout.row(&flavor.capabilities)
     }
 
     /// The architectures of a capability map after defaulting, as listed.
-    #[must_use]
     pub(crate) fn architectures(&self, capabilities: &Capabilities<'t>) -> Vec<&'t str> {
         let values = self.vocabulary.defaulted(capabilities, ARCHITECTURE).unwrap_or_default();
         values.iter().map(|value| value.value).collect()
@@ -184,14 +181,14 @@ pub(crate) struct ListedFlavor<'t> {
 
 /// A provider image and its entries by version.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MappedImage<'a, 't> {
+pub struct MappedImage<'a, 't> {
     pub image: &'a ProviderImage<'t>,
     versions: &'a BTreeMap<&'t str, Vec<usize>>,
 }
 
 impl<'a, 't> MappedImage<'a, 't> {
     /// Returns a version's entries in source order.
-    pub(crate) fn entries(
+    pub fn entries(
         &self,
         version: &str,
     ) -> impl DoubleEndedIterator<Item = &'a ProviderVersion<'t>> + use<'a, 't> {
@@ -204,7 +201,6 @@ impl<'a, 't> MappedImage<'a, 't> {
     }
 
     /// Returns a version's last entry, which wins if the provider expects only one.
-    #[must_use]
     pub(crate) fn last(&self, version: &str) -> Option<&'a ProviderVersion<'t>> {
         self.entries(version).next_back()
     }
@@ -277,7 +273,6 @@ pub(crate) struct MappedVersion<'a, 't> {
 }
 
 impl<'t> MappedVersion<'_, 't> {
-    #[must_use]
     pub(crate) fn of(&self) -> ImageVersionName<'t> {
         ImageVersionName { image: *self.image.name, version: *self.version.version }
     }
@@ -416,7 +411,6 @@ pub(crate) struct CoreVersion<'a, 't> {
 }
 
 impl<'a, 't> CoreVersion<'a, 't> {
-    #[must_use]
     pub(crate) fn of(&self) -> ImageVersionName<'t> {
         ImageVersionName { image: *self.image.name, version: *self.version.version() }
     }

@@ -2,20 +2,18 @@
 //! (`docs/gardener/providers/README.md#merging`). The webhook's output order is random; here,
 //! parent entries come first.
 
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::canonical::{self, SerializationPurpose};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::schema::Type;
+use cpcap_base::yaml::NodeId;
 use foldhash::{HashMap, HashSet};
 use serde_json::{Map, Value as Json};
 
-use crate::base::grouping::group_by_key;
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::schema::Type;
-use crate::base::yaml::NodeId;
-use crate::gardener::merge::{array_or_null, keep_last_duplicates, replace_by_name};
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::config::{
-    MachineType, ProviderImage, ProviderImages, ProviderVersion,
-};
-use crate::gardener::provider::part::ProviderConfigSection;
+use crate::merge::{array_or_null, keep_last_duplicates, replace_by_name};
+use crate::provider::Provider;
+use crate::provider::config::{MachineType, ProviderImage, ProviderImages, ProviderVersion};
+use crate::provider::part::ProviderConfigSection;
 
 /// How versions present in both parent and child are merged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +29,6 @@ pub enum VersionMergeStrategy {
 
 /// Merges the child's images into the parent's and adds its new machine types. Within one manifest,
 /// the last duplicate image or machine type wins. The parent's spans are marked as external.
-#[must_use]
 pub(crate) fn merge_images<'t>(
     merge: VersionMergeStrategy,
     parent: &ProviderImages<'t>,
@@ -73,7 +70,7 @@ pub(crate) fn merge_images<'t>(
 
 /// A version entry that the merge discards.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct LostEntry<'c, 't> {
+pub struct LostEntry<'c, 't> {
     /// The (image, entry) indices in the source manifest.
     pub position: (usize, usize),
     pub image: &'c ProviderImage<'t>,
@@ -85,7 +82,7 @@ pub(crate) struct LostEntry<'c, 't> {
 /// Returns the entries of one input that have no equivalent in the merged config, excluding those
 /// that the other input overrides.
 #[must_use]
-pub(crate) fn lost_entries<'c, 't>(
+pub fn lost_entries<'c, 't>(
     provider: &Provider,
     merged: &'c ProviderImages<'t>,
     section: &'c ProviderConfigSection<'t>,
@@ -132,10 +129,10 @@ pub fn render(
 }
 
 /// Returns the JSON of a node of the parent, which the second argument computes, or a reference to it.
-pub(crate) type ShareValue<'s> = &'s dyn Fn(NodeId, &dyn Fn() -> Json) -> Json;
+pub type ShareValue<'s> = &'s dyn Fn(NodeId, &dyn Fn() -> Json) -> Json;
 
 /// Like [`render`], and passes each version entry of the parent through `share`.
-pub(crate) fn render_sharing(
+pub fn render_sharing(
     provider: &Provider,
     merged: &ProviderImages<'_>,
     parent: &ProviderConfigSection<'_>,

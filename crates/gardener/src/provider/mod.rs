@@ -2,25 +2,25 @@
 //! (`docs/gardener/providers/README.md`). Each provider has its own module, and the remaining
 //! modules contain shared logic. All functions are pure and return typed errors.
 
-pub(crate) mod added_entries;
-pub(crate) mod azure;
+pub mod added_entries;
+pub mod azure;
 mod candidate;
-pub(crate) mod checks;
-pub(crate) mod child;
-pub(crate) mod config;
-pub(crate) mod fault;
-pub(crate) mod listing;
-pub(crate) mod lookup;
-pub(crate) mod machine_names;
-pub(crate) mod mapping;
-pub(crate) mod merge;
+pub mod checks;
+pub mod child;
+pub mod config;
+pub mod fault;
+pub mod listing;
+pub mod lookup;
+pub mod machine_names;
+pub mod mapping;
+pub mod merge;
 pub(crate) mod node_rules;
-pub(crate) mod part;
-pub(crate) mod pattern;
-pub(crate) mod setting_lists;
+pub mod part;
+pub mod pattern;
+pub mod setting_lists;
 pub(crate) mod settings;
-pub(crate) mod shoots;
-pub(crate) mod subnets;
+pub mod shoots;
+pub mod subnets;
 
 mod alicloud;
 mod aws;
@@ -36,7 +36,7 @@ mod ironcore_metal;
 mod kubevirt;
 mod legacy_only;
 mod local;
-pub(crate) mod metal;
+pub mod metal;
 pub(super) mod openstack;
 mod regional;
 mod stackit;
@@ -53,16 +53,16 @@ use self::machine_names::Scheme;
 use self::node_rules::NodeRules;
 use self::setting_lists::SettingList;
 use self::subnets::NetworkLayout;
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::Path;
-use crate::base::model::schema::{Type, extensions as schema};
-use crate::base::release::GardenerRelease;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
+use crate::capability::{ARCHITECTURE, Vocabulary};
 use checks::{ProviderChecks, ValidatingComponent};
 use child::NamespacedProfileConfig;
 use config::{ProviderFieldNames, ProviderImages, ProviderVersion};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::schema::{Type, extensions as schema};
+use cpcap_base::release::GardenerRelease;
 use fault::{MissingProviderField, WebhookError, WebhookErrorKind, WebhookErrors};
 use lookup::{Artifact, ArtifactLookup, LookupStrategy};
 use mapping::ImageMapping;
@@ -189,11 +189,7 @@ impl Provider {
     }
 
     /// Like [`Self::mutate`], for a `providerConfig` that is known to decode.
-    pub(crate) fn mutate_decoded<'t>(
-        &self,
-        core: &mut CloudProfile<'t>,
-        config: &ProviderImages<'t>,
-    ) {
+    pub fn mutate_decoded<'t>(&self, core: &mut CloudProfile<'t>, config: &ProviderImages<'t>) {
         if let Some(derive) = self.derive
             && !core.machine_capabilities.is_empty()
         {
@@ -216,7 +212,6 @@ impl Provider {
     }
 
     /// Returns the validation errors, ignoring any decoding failure.
-    #[must_use]
     pub(crate) fn faults<'t>(
         &self,
         core: &CloudProfile<'t>,
@@ -227,7 +222,7 @@ impl Provider {
     }
 
     /// Like [`Self::faults`], for the extension that is built on `release`.
-    pub(crate) fn faults_in<'t>(
+    pub fn faults_in<'t>(
         &self,
         release: GardenerRelease,
         core: &CloudProfile<'t>,
@@ -263,7 +258,7 @@ impl Provider {
 
     /// Returns the update validation errors, ignoring any decoding failure.
     #[must_use]
-    pub(crate) fn update_faults<'t>(
+    pub fn update_faults<'t>(
         &self,
         old: Option<&ProviderConfigSection<'t>>,
         section: Option<&ProviderConfigSection<'t>>,
@@ -322,7 +317,7 @@ impl Provider {
 
     /// Returns the validation errors, ignoring any decoding failure.
     #[must_use]
-    pub(crate) fn child_faults<'t>(
+    pub fn child_faults<'t>(
         &self,
         core: &CloudProfile<'t>,
         parent: &CloudProfile<'t>,
@@ -349,7 +344,7 @@ impl Provider {
     /// Returns the errors that the webhook would report for a CloudProfile but misses in a
     /// NamespacedCloudProfile.
     #[must_use]
-    pub(crate) fn unchecked_in_child<'t>(
+    pub fn unchecked_in_child<'t>(
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
@@ -366,7 +361,7 @@ impl Provider {
 
     /// Whether the extension handles NamespacedCloudProfiles.
     #[must_use]
-    pub(crate) fn sees_children(&self) -> bool {
+    pub fn sees_children(&self) -> bool {
         self.merge != VersionMergeStrategy::Never
     }
 
@@ -425,6 +420,6 @@ static IMAGES: Path<'static> = PROVIDER_CONFIG.field("machineImages");
 static CORE_IMAGES: Path<'static> = SPEC.field("machineImages");
 
 /// Whether a capability replaces a legacy field, so that a migration adds it automatically.
-pub(crate) fn is_built_in(capability: &str) -> bool {
+pub fn is_built_in(capability: &str) -> bool {
     capability == ARCHITECTURE || capability == azure::NETWORKING
 }

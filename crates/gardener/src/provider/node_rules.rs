@@ -1,11 +1,10 @@
 //! What a provider extension adds to the hash of a worker pool, and whether it updates nodes in place
 //! (`docs/reference/nodes.md`).
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::sort::StableSort as _;
 use serde_json::{Map, Value as Json, json};
-
-use crate::base::model::cursor::Cursor;
-use crate::base::model::quantity::Quantity;
-use crate::base::sort::StableSort as _;
 
 pub(crate) struct NodeRules {
     pub in_place: InPlaceSupport,

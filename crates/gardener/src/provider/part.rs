@@ -4,18 +4,20 @@
 
 use std::sync::Arc;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::schema::Type;
-use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Tree};
-use crate::gardener::field_support::DecodedSection;
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::checks::Decoding;
-use crate::gardener::provider::config::ProviderImages;
-pub(crate) use crate::gardener::provider::header::{CONFIG_KIND, OTHER_KIND};
-use crate::gardener::provider::header::{ConfigHeader, HeaderField};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::schema::Type;
+use cpcap_base::model::shape::{self, ShapeKind, ShapeProblem};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, Tree};
+
+use crate::field_support::DecodedSection;
+use crate::provider::Provider;
+use crate::provider::checks::Decoding;
+use crate::provider::config::ProviderImages;
+pub use crate::provider::header::CONFIG_KIND;
+pub(crate) use crate::provider::header::OTHER_KIND;
+use crate::provider::header::{ConfigHeader, HeaderField};
 
 /// A `providerConfig` with its position in the object.
 #[derive(Debug)]
@@ -145,18 +147,18 @@ impl<'t> ProviderConfigSection<'t> {
 
     /// Whether the header specifies a type other than this provider's `CloudProfileConfig`.
     #[must_use]
-    pub(crate) fn is_foreign(&self) -> bool {
+    pub fn is_foreign(&self) -> bool {
         self.provider.checks.decoding != Decoding::Nobody
             && !matches!(self.header.names(self.provider), HeaderField::Config)
     }
 
     /// Returns the schema used for decoding.
     #[must_use]
-    pub(crate) fn named_type(&self) -> Option<&'static Type> {
+    pub fn named_type(&self) -> Option<&'static Type> {
         self.header.named_type(self.provider)
     }
 
-    pub(crate) fn decoded_section(&self) -> Option<DecodedSection> {
+    pub fn decoded_section(&self) -> Option<DecodedSection> {
         Some(DecodedSection {
             path: "spec.providerConfig".into(),
             schema: self.named_type()?,
@@ -166,7 +168,7 @@ impl<'t> ProviderConfigSection<'t> {
 
     /// Returns the span of the `providerConfig` key.
     #[must_use]
-    pub(crate) fn span(&self) -> Span {
+    pub fn span(&self) -> Span {
         self.cursor.at()
     }
 }

@@ -8,7 +8,7 @@ use regex_syntax::ast::{self, Ast, ErrorKind, RepetitionKind, RepetitionRange};
 const MAX_COUNT: u32 = 1000;
 
 /// Returns the pattern's syntax error, if any.
-pub(crate) fn pattern_error(pattern: &str) -> Option<&'static str> {
+pub fn pattern_error(pattern: &str) -> Option<&'static str> {
     match Parser::new().parse(pattern) {
         Ok(tree) => ast::visit(&tree, RepetitionChecker).err(),
         Err(error) => describe_shared_error(error.kind(), &pattern[error.span().start.offset..]),

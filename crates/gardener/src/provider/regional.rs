@@ -3,21 +3,22 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::capability::CapabilityRow;
-use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::child::{ChildVersion, NamespacedProfileConfig};
-use crate::gardener::provider::config::{ProviderVersion, RegionMapping};
-use crate::gardener::provider::fault::{
+use cpcap_base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::capability::CapabilityRow;
+use crate::merge::architecture_only;
+use crate::provider::child::{ChildVersion, NamespacedProfileConfig};
+use crate::provider::config::{ProviderVersion, RegionMapping};
+use crate::provider::fault::{
     ImageVersionName, MissingProviderField, TruncatedNames, WebhookErrorKind, WebhookErrors,
 };
-use crate::gardener::provider::lookup::{self, FlavorCandidate};
-use crate::gardener::provider::mapping::{
+use crate::provider::lookup::{self, FlavorCandidate};
+use crate::provider::mapping::{
     self, CoreVersion, EmptyImages, ImageMapping, InRegion, MappedVersion,
 };
-use crate::gardener::provider::{CORE_IMAGES, IMAGES, derive};
+use crate::provider::{CORE_IMAGES, IMAGES, derive};
 
 /// Provider-specific options for regional image validation.
 #[derive(Debug)]
@@ -174,13 +175,11 @@ impl RegionalProvider {
 }
 
 /// Whether any legacy region mapping has the given architecture.
-#[must_use]
 pub(crate) fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> bool {
     entry.regions.iter().any(|region| region.architecture() == architecture)
 }
 
 /// Derives flavors for `spec.machineImages`, or returns `None` if the entry uses neither format.
-#[must_use]
 pub(crate) fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<'t>>> {
     if !entry.flavors.is_empty() {
         return Some(derive::copy_flavors(&entry.flavors));
@@ -191,7 +190,6 @@ pub(crate) fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<Core
 }
 
 /// Derives flavors from the last entry that uses either format.
-#[must_use]
 pub(crate) fn derive_from_last<'t>(
     entries: &[&ProviderVersion<'t>],
 ) -> Option<Vec<CoreFlavor<'t>>> {

@@ -1,12 +1,11 @@
 //! The lists in a profile's `providerConfig` besides its images, and which of their entries a Shoot
 //! reads (`docs/gardener/providers/README.md#lists-besides-images`).
 
+use cpcap_base::model::cursor::Cursor;
 use serde_json::Value;
 
-use crate::base::model::cursor::Cursor;
-
 /// One or more fields of `providerConfig` that offer entries to Shoots.
-pub(crate) struct SettingList {
+pub struct SettingList {
     /// The dotted paths below `providerConfig`.
     pub paths: &'static [&'static str],
     /// The fields at or below `paths` that hold entries, each with the keys of its list items.
@@ -18,7 +17,7 @@ pub(crate) struct SettingList {
 
 /// A Shoot and the `providerConfig` of its profile.
 #[derive(Clone, Copy)]
-pub(crate) struct SettingQuery<'t> {
+pub struct SettingQuery<'t> {
     pub config: Cursor<'t>,
     /// The Shoot's `spec`.
     pub spec: Cursor<'t>,
@@ -28,13 +27,13 @@ pub(crate) struct SettingQuery<'t> {
 
 /// Identifies what a Shoot gets from a list, whichever entry supplies it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct EntryRole {
+pub struct EntryRole {
     /// Continues "the Shoot loses its …", and precedes the name.
     pub noun: &'static str,
     pub name: String,
 }
 
-pub(crate) struct UsedEntry {
+pub struct UsedEntry {
     pub role: EntryRole,
     pub settings: Value,
     /// Whether the Shoot works without it, so that adding it changes a running Shoot.
@@ -51,7 +50,7 @@ pub(super) const MACHINE_TYPE_OPTIONS: SettingList = SettingList {
     find_used: |query| query.find_machine_types("machineTypeOptions", "options for"),
 };
 
-pub(crate) fn list_settings(provider: &str) -> impl Iterator<Item = &'static SettingList> {
+pub fn list_settings(provider: &str) -> impl Iterator<Item = &'static SettingList> {
     super::find(provider).into_iter().flat_map(|provider| provider.lists)
 }
 
@@ -114,7 +113,7 @@ pub(super) fn find_item<'t>(list: Cursor<'t>, key: &str, name: &str) -> Option<C
 }
 
 /// Returns `null` for a value that is not set.
-pub(crate) fn to_json(value: Cursor<'_>) -> Value {
+pub fn to_json(value: Cursor<'_>) -> Value {
     match value.node() {
         Some(node) if value.is_set() => value.tree().to_json(node),
         _ => Value::Null,

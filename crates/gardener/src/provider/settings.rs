@@ -1,7 +1,7 @@
 //! Describes the non-image `providerConfig` settings that lint rules inspect.
 
-use crate::base::finding::Severity;
-use crate::base::model::path::FieldPath;
+use cpcap_base::finding::Severity;
+use cpcap_base::model::path::FieldPath;
 
 #[derive(Debug)]
 pub struct ProviderSettings {

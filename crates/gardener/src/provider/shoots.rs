@@ -1,12 +1,12 @@
 //! Types for the provider checks of a Shoot against its profile, other than the image lookup
 //! (`docs/gardener/providers/openstack.md#shoots` and `docs/gardener/providers/metal.md#shoots`).
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::source::Span;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::source::Span;
 
 /// Validates a Shoot that has workers.
 pub(crate) type ShootWebhook =
@@ -101,7 +101,6 @@ impl<'t> ShootWebhookErrors<'t> {
         });
     }
 
-    #[must_use]
     pub(crate) fn into_found(self) -> Vec<ShootWebhookError<'t>> {
         self.found
     }

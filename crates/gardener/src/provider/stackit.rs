@@ -2,17 +2,17 @@
 //! (`docs/gardener/providers/stackit.md`). This models a release with flavor support; earlier
 //! releases reject `capabilityFlavors` as an unknown field.
 
+use cpcap_base::model::canonical::{self, SerializationPurpose};
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::gardener::provider::config::ProviderImages;
-use crate::gardener::provider::fault::WebhookErrors;
-use crate::gardener::provider::lookup::ArtifactLookup;
-use crate::gardener::provider::mapping::ImageMapping;
-use crate::gardener::provider::merge::VersionMergeStrategy;
-use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
-use crate::gardener::provider::subnets::NetworkLayout;
-use crate::gardener::provider::{Provider, openstack, schema};
+use crate::provider::config::ProviderImages;
+use crate::provider::fault::WebhookErrors;
+use crate::provider::lookup::ArtifactLookup;
+use crate::provider::mapping::ImageMapping;
+use crate::provider::merge::VersionMergeStrategy;
+use crate::provider::part::{OTHER_KIND, ProviderConfigSection};
+use crate::provider::subnets::NetworkLayout;
+use crate::provider::{Provider, openstack, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::stackit::NAME,

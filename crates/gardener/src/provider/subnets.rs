@@ -1,9 +1,9 @@
 //! Where the InfrastructureConfig of each provider names its network and the subnets to create.
 
-use crate::base::model::cursor::Cursor;
+use cpcap_base::model::cursor::Cursor;
 
 /// Field names below `infrastructureConfig.networks`.
-pub(crate) struct NetworkLayout {
+pub struct NetworkLayout {
     /// The provider's term for a network.
     pub noun: &'static str,
     /// The paths that together identify an existing network.
@@ -22,7 +22,7 @@ pub(crate) struct NetworkLayout {
 
 /// A field that holds the range of a subnet.
 #[derive(Clone, Copy)]
-pub(crate) struct SubnetField<'a> {
+pub struct SubnetField<'a> {
     /// The index in `zones`, for a zonal subnet.
     pub zone: Option<usize>,
     pub name: &'static str,
@@ -42,12 +42,12 @@ impl NetworkLayout {
         zone_others: &[],
     };
 
-    pub(crate) fn find(provider: &str) -> Option<&'static Self> {
+    pub fn find(provider: &str) -> Option<&'static Self> {
         super::find(provider)?.network.as_ref()
     }
 
     /// Lists the subnets that the extension creates.
-    pub(crate) fn list_subnets<'a>(&self, networks: Cursor<'a>) -> Vec<SubnetField<'a>> {
+    pub fn list_subnets<'a>(&self, networks: Cursor<'a>) -> Vec<SubnetField<'a>> {
         let mut subnets = Vec::new();
         let mut add =
             |owner: Cursor<'a>, zone, workers: &[&'static str], others: &[&'static str]| {

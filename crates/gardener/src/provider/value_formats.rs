@@ -3,8 +3,9 @@
 
 use std::net::IpAddr;
 
-use crate::base::model::url;
-use crate::gardener::cidr::Cidr;
+use cpcap_base::model::url;
+
+use crate::cidr::Cidr;
 
 /// Compares `text` with an ASCII name using Unicode case folding, in which `ſ` matches `s` and the
 /// Kelvin sign matches `k`.

@@ -4,27 +4,24 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::Path;
-use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
-use crate::gardener::provider::config::{
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::Path;
+
+use crate::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
+use crate::provider::config::{
     ArchitectureAt, ProviderFieldNames, ProviderImage, ProviderImages, ProviderVersion,
     RegionMapping,
 };
-use crate::gardener::provider::fault::{
-    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
-};
-use crate::gardener::provider::legacy_only::KnownVersions;
-use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
-use crate::gardener::provider::lookup::{
-    self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
-};
-use crate::gardener::provider::mapping::{self, ImageMapping};
-use crate::gardener::provider::setting_lists::{
+use crate::provider::fault::{MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::provider::legacy_only::KnownVersions;
+use crate::provider::lookup::syntax::ReferenceSyntax;
+use crate::provider::lookup::{self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact};
+use crate::provider::mapping::{self, ImageMapping};
+use crate::provider::setting_lists::{
     MACHINE_TYPE_OPTIONS, NAME, SettingList, SettingQuery, UsedEntry, find_item,
 };
-use crate::gardener::provider::value_formats::is_name_prefix;
-use crate::gardener::provider::{Provider, schema};
+use crate::provider::value_formats::is_name_prefix;
+use crate::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
     name: schema::vsphere::NAME,

@@ -2,7 +2,7 @@
 //! `providerConfig` that declares this kind is decoded against these fields
 //! (`docs/gardener/providers/README.md#decoding`).
 
-use crate::base::model::schema::{Field, Omit, Shape, Type};
+use cpcap_base::model::schema::{Field, Omit, Shape, Type};
 
 const fn typed_field(name: &'static str, shape: Shape) -> Field {
     Field { name, shape, omit: Omit::Empty }

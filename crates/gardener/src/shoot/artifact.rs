@@ -3,19 +3,20 @@
 //! Some webhooks reject a pool without one. Otherwise the Shoot is accepted, but its machines
 //! cannot be created.
 
-use crate::base::finding::ErrorType;
-use crate::base::memo::Memo;
-use crate::base::model::shoot::{Worker, WorkerImage};
-use crate::gardener::provider::lookup::{Catalog, NoArtifact};
-use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::{WORKERS, read_or_empty};
-use crate::gardener::shoot::pipeline::AdmittedShoot;
-use crate::gardener::shoot::request::StoredShoot;
-use crate::gardener::shoot::webhook;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::shoot::{Worker, WorkerImage};
+
+use crate::provider::lookup::{Catalog, NoArtifact};
+use crate::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::{WORKERS, read_or_empty};
+use crate::shoot::pipeline::AdmittedShoot;
+use crate::shoot::request::StoredShoot;
+use crate::shoot::webhook;
 
 /// Caches the image lookups of a profile, because many Shoots use the same combinations.
 #[derive(Debug)]
-pub(crate) struct ImageLookupCache<'o, 'a> {
+pub struct ImageLookupCache<'o, 'a> {
     catalog: Catalog<'o, 'a>,
     /// Keyed by image, version, region, machine type and architecture.
     failures: Memo<Vec<u8>, Option<NoArtifact>>,
@@ -23,11 +24,11 @@ pub(crate) struct ImageLookupCache<'o, 'a> {
 
 impl<'o, 'a> ImageLookupCache<'o, 'a> {
     #[must_use]
-    pub(crate) fn new(catalog: Catalog<'o, 'a>) -> Self {
+    pub fn new(catalog: Catalog<'o, 'a>) -> Self {
         Self { catalog, failures: Memo::new() }
     }
 
-    pub(crate) fn catalog(&self) -> &Catalog<'o, 'a> {
+    pub fn catalog(&self) -> &Catalog<'o, 'a> {
         &self.catalog
     }
 
@@ -51,7 +52,6 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
 
 /// Reports pools without an image reference. Skips pools that admission rejects, and the whole
 /// Shoot if its profile, region or provider type is wrong.
-#[must_use]
 pub(crate) fn check_image_references<'a>(
     admitted: &AdmittedShoot<'a>,
     images: &ImageLookupCache<'_, 'a>,

@@ -3,22 +3,23 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use crate::base::memo::Memo;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType, Zone};
-use crate::base::model::constraint::Constraint;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::model::time::Time;
-use crate::base::model::version;
-use crate::base::release::{Behavior, GardenerRelease};
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::{
+use cpcap_base::memo::Memo;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType, Zone};
+use cpcap_base::model::constraint::Constraint;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version;
+use cpcap_base::release::{Behavior, GardenerRelease};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+
+use crate::capability::WorkerRequirements;
+use crate::hardware::BootIndex;
+use crate::matching::{
     IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher, PairVerdict,
 };
-use crate::gardener::provider::lookup::Catalog;
+use crate::provider::lookup::Catalog;
 
 /// Lookup tables for an effective profile at a given time. The first of duplicate names wins.
 #[derive(Debug)]
@@ -41,7 +42,7 @@ pub struct ProfileCatalog<'a> {
     /// Whether a pool may be unbootable, by machine type class, hardware group and version.
     boot_conflicts: Memo<(MachineClassId, usize, usize), bool>,
     /// The index of `providerConfig`, if the caller has built one.
-    pub(crate) provider_images: Option<&'a Catalog<'a, 'a>>,
+    pub provider_images: Option<&'a Catalog<'a, 'a>>,
 }
 
 /// Identifies a profile.
@@ -60,7 +61,7 @@ impl<'a> ProfileCatalog<'a> {
     }
 
     /// Like [`Self::new`], for admission by a given Gardener release.
-    pub(crate) fn for_release(
+    pub fn for_release(
         release: GardenerRelease,
         matcher: &'a Matcher<'a, 'a>,
         identity: CatalogIdentity<'a>,
@@ -108,13 +109,13 @@ impl<'a> ProfileCatalog<'a> {
     }
 
     #[must_use]
-    pub(crate) fn profile(&self) -> &'a CloudProfile<'a> {
+    pub fn profile(&self) -> &'a CloudProfile<'a> {
         self.matcher.profile()
     }
 
     /// Whether a pool may be unbootable. `compute` runs once for all equivalent machine types, which
     /// spares most pools the lookup of their provider image.
-    pub(crate) fn may_be_unbootable(
+    pub fn may_be_unbootable(
         &self,
         boot_index: &BootIndex,
         machine: &IndexedMachineType<'_, '_>,
@@ -127,43 +128,43 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Returns the index of a machine type.
     #[must_use]
-    pub(crate) fn machine(&self, name: &str) -> Option<usize> {
+    pub fn machine(&self, name: &str) -> Option<usize> {
         self.matcher.find_machine(name)
     }
 
     #[must_use]
-    pub(crate) fn machine_at(&self, index: usize) -> &'a IndexedMachineType<'a, 'a> {
+    pub fn machine_at(&self, index: usize) -> &'a IndexedMachineType<'a, 'a> {
         &self.matcher.machines()[index]
     }
 
     /// Looks up a machine type.
-    pub(crate) fn find_machine(&self, name: &str) -> Option<&'a IndexedMachineType<'a, 'a>> {
+    pub fn find_machine(&self, name: &str) -> Option<&'a IndexedMachineType<'a, 'a>> {
         self.machine(name).map(|index| self.machine_at(index))
     }
 
     /// Returns the index of an image.
     #[must_use]
-    pub(crate) fn image(&self, name: &str) -> Option<usize> {
+    pub fn image(&self, name: &str) -> Option<usize> {
         self.images.get(name).copied()
     }
 
     /// Calls `build` only for the first Shoot of the profile.
-    pub(crate) fn boot_index(&self, build: impl FnOnce() -> BootIndex) -> &BootIndex {
+    pub fn boot_index(&self, build: impl FnOnce() -> BootIndex) -> &BootIndex {
         self.boot_index.get_or_init(build)
     }
 
-    pub(crate) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+    pub fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         self.profile().machine_images.iter().map(|image| *image.name)
     }
 
     /// Returns the matcher's index of an image version, by exact string match.
     #[must_use]
-    pub(crate) fn version(&self, image: &str, version: &str) -> Option<usize> {
+    pub fn version(&self, image: &str, version: &str) -> Option<usize> {
         self.versions.get(&(image, version)).copied()
     }
 
     #[must_use]
-    pub(crate) fn version_at(&self, index: usize) -> &'a IndexedImageVersion<'a, 'a> {
+    pub fn version_at(&self, index: usize) -> &'a IndexedImageVersion<'a, 'a> {
         &self.matcher.versions()[index]
     }
 
@@ -174,25 +175,25 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Looks up a volume type.
     #[must_use]
-    pub(crate) fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
+    pub fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
         self.volume_types.get(name).map(|index| &self.profile().volume_types[*index])
     }
 
     /// Looks up a region.
     #[must_use]
-    pub(crate) fn region(&self, name: &str) -> Option<&'a Region<'a>> {
+    pub fn region(&self, name: &str) -> Option<&'a Region<'a>> {
         self.regions.get(name).map(|index| &self.profile().regions[*index])
     }
 
     /// Looks up a Kubernetes version by exact string match.
     #[must_use]
-    pub(crate) fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
+    pub fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
         self.kubernetes.get(version).map(|index| &self.profile().kubernetes_versions[*index])
     }
 
     /// The active Kubernetes versions, in the order of the profile.
     #[must_use]
-    pub(crate) fn active_kubernetes(&self) -> &[&'a ExpirableVersion<'a>] {
+    pub fn active_kubernetes(&self) -> &[&'a ExpirableVersion<'a>] {
         &self.active
     }
 
@@ -202,14 +203,13 @@ impl<'a> ProfileCatalog<'a> {
     }
 
     /// The kubelet constraint of an image version. `Some(None)` if it does not parse.
-    #[must_use]
     pub(crate) fn constraint(&self, version: usize) -> Option<Option<&Constraint>> {
         self.constraints.get(&version).map(Option::as_ref)
     }
 
     /// The versions of an image that a defaulted pool could use now, newest first.
     #[must_use]
-    pub(crate) fn compatible_versions(
+    pub fn compatible_versions(
         &self,
         shoot: &Shoot<'_>,
         worker: &Worker<'_>,

@@ -4,24 +4,25 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use crate::base::config::{Deployment, Gates, Preview};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
-use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
-use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_with_policy};
-use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
-use crate::gardener::shoot::unmanaged::ImagePolicy;
-use crate::gardener::shoot::validation::{
+use cpcap_base::config::{Deployment, Gates, Preview};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+
+use crate::shoot::artifact::{ImageLookupCache, check_image_references};
+use crate::shoot::error::{ShootError, ShootErrorReason};
+use crate::shoot::pipeline::{AdmittedShoot, admit_with_policy};
+use crate::shoot::request::{ProfileAvailability, ShootRequest};
+use crate::shoot::unmanaged::ImagePolicy;
+use crate::shoot::validation::{
     Hazard, ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
     ValidationOutcome, ValidationRequest, validate_in_environment,
 };
-use crate::gardener::shoot::webhook::{WebhookProfile, run_profile_check};
+use crate::shoot::webhook::{WebhookProfile, run_profile_check};
 
 /// One revision of a Shoot, with its profile.
 #[derive(Clone, Copy)]
-pub(crate) struct SubmittedShoot<'r, 'a> {
+pub struct SubmittedShoot<'r, 'a> {
     pub manifest: Cursor<'r>,
     /// The typed fields of `manifest`. Its versions take precedence over those in the tree.
     pub shoot: &'r Shoot<'a>,
@@ -31,7 +32,7 @@ pub(crate) struct SubmittedShoot<'r, 'a> {
 
 /// What the API server holds before the request.
 #[derive(Clone, Copy)]
-pub(crate) enum PreviousShoot<'r, 'a> {
+pub enum PreviousShoot<'r, 'a> {
     /// Nothing, as far as is known.
     Absent,
     /// The submitted Shoot itself.
@@ -41,7 +42,7 @@ pub(crate) enum PreviousShoot<'r, 'a> {
 
 /// The inputs of the provider extension's webhooks.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct ExtensionInputs<'r, 'o, 'a> {
+pub struct ExtensionInputs<'r, 'o, 'a> {
     /// The provider extension whose webhooks run.
     pub provider: Option<&'r str>,
     pub images: Option<&'r ImageLookupCache<'o, 'a>>,
@@ -50,7 +51,7 @@ pub(crate) struct ExtensionInputs<'r, 'o, 'a> {
 
 /// A request to create or update a Shoot.
 #[derive(Clone, Copy)]
-pub(crate) struct AdmissionRequest<'r, 'o, 'a> {
+pub struct AdmissionRequest<'r, 'o, 'a> {
     pub new: SubmittedShoot<'r, 'a>,
     pub previous: PreviousShoot<'r, 'a>,
     /// Whether the Shoot is known to be new.
@@ -68,7 +69,7 @@ pub(crate) struct AdmissionRequest<'r, 'o, 'a> {
 
 /// The defaulted Shoot, and the errors and warnings of every stage.
 #[derive(Debug)]
-pub(crate) struct AdmissionDecision<'a> {
+pub struct AdmissionDecision<'a> {
     /// The errors about the profile reference, versions and worker pools.
     pub admitted: AdmittedShoot<'a>,
     /// The errors from comparing the Shoot with the profile's `providerConfig`.
@@ -80,7 +81,7 @@ pub(crate) struct AdmissionDecision<'a> {
 }
 
 /// Runs every stage of the request, including those that the server would not reach.
-pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionDecision<'a> {
+pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionDecision<'a> {
     let new = request.new;
     let extension = request.extension;
     let (stored, replaced) = match request.previous {

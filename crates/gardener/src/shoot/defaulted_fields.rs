@@ -1,12 +1,13 @@
 //! Lists the defaulted values of a Shoot, and how each was chosen.
 
-use crate::base::model::cursor::IntOrString;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::pool::impl_detach;
-use crate::base::pool::impl_detach_for_enum;
-use crate::base::yaml::AnnotationStep;
-use crate::gardener::shoot::catalog::ProfileCatalog;
+use cpcap_base::impl_detach;
+use cpcap_base::impl_detach_for_enum;
+use cpcap_base::model::cursor::IntOrString;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::yaml::AnnotationStep;
+
+use crate::shoot::catalog::ProfileCatalog;
 
 /// A defaulted value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +54,7 @@ pub enum DefaultSource {
 
 /// Lists the differences between a Shoot as `written` and as `stored`.
 #[must_use]
-pub(crate) fn list_defaulted_fields<'a>(
+pub fn list_defaulted_fields<'a>(
     written: &Shoot<'a>,
     stored: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,

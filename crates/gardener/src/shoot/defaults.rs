@@ -1,8 +1,8 @@
 //! API defaulting, the first step of a request (`docs/gardener/shoot.md#defaulting-by-the-server`).
 
-use crate::base::model::cursor::IntOrString;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::shoot::{AutoUpdate, Shoot, UpdateStrategy, Worker, WorkerCri};
+use cpcap_base::model::cursor::IntOrString;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::shoot::{AutoUpdate, Shoot, UpdateStrategy, Worker, WorkerCri};
 
 /// The only supported container runtime interface.
 pub(super) const CONTAINERD: &str = "containerd";
@@ -44,9 +44,10 @@ fn default_worker(worker: &mut Worker<'_>) {
 
 #[cfg(test)]
 mod tests {
+    use cpcap_base::model::cursor::Cursor;
+    use cpcap_base::yaml;
+
     use super::*;
-    use crate::base::model::cursor::Cursor;
-    use crate::base::yaml;
 
     fn with<T>(spec: &str, run: impl FnOnce(&Shoot<'_>) -> T) -> T {
         let text = format!("spec: {spec}");

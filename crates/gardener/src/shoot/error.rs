@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::name::NameFault;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::pem::CertificateFault;
-use crate::base::source::Span;
-use crate::gardener::matching::DefaultFault;
-use crate::gardener::provider::lookup::NoArtifact;
-use crate::gardener::provider::shoots;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::name::NameFault;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::pem::CertificateFault;
+use cpcap_base::source::Span;
+
+use crate::matching::DefaultFault;
+use crate::provider::lookup::NoArtifact;
+use crate::provider::shoots;
 
 /// A validation error, with its location and cause.
 #[derive(Clone, Debug)]
@@ -43,11 +44,8 @@ pub enum ShootErrorReason<'a> {
     NoImage(DefaultFault),
 
     // Static validation.
-    /// There is no profile reference.
-    NoProfile {
-        /// Always false: `cloudProfileName` counts as a reference even where it is forbidden.
-        retired: bool,
-    },
+    /// There is no profile reference. `cloudProfileName` counts as one even where it is forbidden.
+    NoProfile,
     Missing(MissingShootField),
     /// `cloudProfileName` is set on Kubernetes 1.34 or later.
     RetiredProfileName,

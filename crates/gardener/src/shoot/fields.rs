@@ -1,15 +1,15 @@
 //! The paths of a Shoot's main sections, and accessors for its optional fields.
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
 
 pub(crate) static SPEC: Path<'static> = Path::new("spec");
-pub(crate) static KUBERNETES: Path<'static> = SPEC.field("kubernetes");
+pub static KUBERNETES: Path<'static> = SPEC.field("kubernetes");
 pub(crate) static PROVIDER: Path<'static> = SPEC.field("provider");
-pub(crate) static WORKERS: Path<'static> = PROVIDER.field("workers");
+pub static WORKERS: Path<'static> = PROVIDER.field("workers");
 
 /// Returns the value of an optional field with its location, if the field is set.
-pub(crate) fn read_if_set(field: Spanned<Option<&str>>) -> Option<Spanned<&str>> {
+pub fn read_if_set(field: Spanned<Option<&str>>) -> Option<Spanned<&str>> {
     field.map(|value| Spanned::new(value, field.span))
 }
 

@@ -8,7 +8,7 @@ mod decision;
 mod defaulted_fields;
 mod defaults;
 mod error;
-pub(crate) mod fields;
+pub mod fields;
 mod mutate;
 mod pipeline;
 mod profile_fields;
@@ -18,37 +18,30 @@ mod reference;
 mod rejection;
 mod request;
 mod statics;
-pub(crate) mod unknown_extensions;
-pub(crate) mod unmanaged;
-pub(crate) mod validation;
+pub mod unknown_extensions;
+pub mod unmanaged;
+pub mod validation;
 mod webhook;
 
-pub(crate) use admission::minimum_node_count;
-pub(crate) use artifact::ImageLookupCache;
+pub use admission::minimum_node_count;
+pub use artifact::ImageLookupCache;
 pub use catalog::{CatalogIdentity, ProfileCatalog};
-pub(crate) use decision::{
+pub use decision::{
     AdmissionRequest, ExtensionInputs, PreviousShoot, SubmittedShoot, decide_admission,
 };
-pub(crate) use defaulted_fields::{
-    DefaultSource, DefaultedField, DefaultedValue, list_defaulted_fields,
-};
+pub use defaulted_fields::{DefaultSource, DefaultedField, DefaultedValue, list_defaulted_fields};
 pub(crate) use defaults::apply_defaults;
-pub use error::ImageCause;
-pub use error::MachineTypeCause;
-pub use error::ShootError;
-pub use error::ShootErrorReason;
-pub(crate) use error::{
-    AllowedRange, DuplicateKind, EnumeratedField, ImmutabilityReason, MissingShootField, NameKind,
-    PoolSkipReason, ProfileReferenceError, ProfileSwitchError, RolloutBudgetError, SysctlError,
+pub use error::{
+    AllowedRange, DuplicateKind, EnumeratedField, ImageCause, ImmutabilityReason, MachineTypeCause,
+    MissingShootField, NameKind, PoolSkipReason, ProfileReferenceError, ProfileSwitchError,
+    RolloutBudgetError, ShootError, ShootErrorReason, SysctlError,
 };
-pub use pipeline::admit_shoot;
-pub(crate) use pipeline::{AdmittedShoot, default_shoot};
-pub(crate) use profile_fields::edit_depends_on_profile;
-pub(crate) use profile_sections::{IMAGE_SECTIONS, revert_unreliable_defaults};
-pub(crate) use rejection::{
+pub use pipeline::{AdmittedShoot, admit_shoot, default_shoot};
+pub use profile_fields::edit_depends_on_profile;
+pub use profile_sections::{IMAGE_SECTIONS, revert_unreliable_defaults};
+pub use rejection::{
     ImageVersion, Rejection, RejectionCause, TypeName, find_disallowed_values,
     find_unavailable_entries,
 };
-pub use request::ProfileAvailability;
-pub use request::ShootRequest;
-pub(crate) use webhook::WebhookProfile;
+pub use request::{ProfileAvailability, ShootRequest};
+pub use webhook::WebhookProfile;

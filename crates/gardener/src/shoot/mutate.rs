@@ -1,22 +1,23 @@
 //! Defaults that come from the profile (`docs/gardener/shoot.md#defaulting-by-the-mutator`).
 
-use crate::base::finding::ErrorType::Invalid;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::Path;
-use crate::base::model::shoot::{Shoot, Worker, WorkerImage};
-use crate::base::model::version::Version;
-use crate::base::release::Behavior;
-use crate::base::source::Span;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{
+use cpcap_base::finding::ErrorType::Invalid;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shoot::{Shoot, Worker, WorkerImage};
+use cpcap_base::model::version::Version;
+use cpcap_base::release::Behavior;
+use cpcap_base::source::Span;
+
+use crate::capability::WorkerRequirements;
+use crate::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image_in,
 };
-use crate::gardener::shoot::catalog::ProfileCatalog;
-use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
-use crate::gardener::shoot::request::StoredShoot;
-use crate::gardener::shoot::unmanaged::ImagePolicy;
+use crate::shoot::catalog::ProfileCatalog;
+use crate::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
+use crate::shoot::request::StoredShoot;
+use crate::shoot::unmanaged::ImagePolicy;
 
 /// Used when the machine type's architecture cannot be determined.
 const DEFAULT_ARCHITECTURE: &str = "amd64";

@@ -1,16 +1,17 @@
 //! Runs the API server's stages in order: defaulting, mutation, preparation of the profile
 //! reference, static validation and admission.
 
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::base::release::GardenerRelease;
-use crate::gardener::shoot::admission;
-use crate::gardener::shoot::error::{PoolSkipReason, ShootError, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::WORKERS;
-use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest, StoredShoot};
-use crate::gardener::shoot::statics;
-use crate::gardener::shoot::unmanaged::ImagePolicy;
-use crate::gardener::shoot::{apply_defaults, mutate, profile_switch, reference};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::release::GardenerRelease;
+
+use crate::shoot::admission;
+use crate::shoot::error::{PoolSkipReason, ShootError, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::WORKERS;
+use crate::shoot::request::{ProfileAvailability, ShootRequest, StoredShoot};
+use crate::shoot::statics;
+use crate::shoot::unmanaged::ImagePolicy;
+use crate::shoot::{apply_defaults, mutate, profile_switch, reference};
 
 /// A defaulted Shoot and its errors, by stage.
 #[derive(Debug)]
@@ -52,7 +53,7 @@ impl<'a> AdmittedShoot<'a> {
 
     /// Whether the region is in the profile, which image lookups require.
     #[must_use]
-    pub(crate) fn knows_region(&self) -> bool {
+    pub fn knows_region(&self) -> bool {
         let is_unknown =
             |error: &ShootError<'_>| matches!(error.reason, ShootErrorReason::UnknownRegion(_));
         !self.shoot.region.is_empty() && !self.faults().any(is_unknown)
@@ -60,7 +61,7 @@ impl<'a> AdmittedShoot<'a> {
 
     /// Keeps only the errors that depend on readable parts of the profile. `is_read` tests a list
     /// of profile paths.
-    pub(crate) fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
+    pub fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
         self.statics.clear();
         for errors in [&mut self.mutation, &mut self.admission, &mut self.afterwards] {
             errors.retain(|error| error.reason.parts().is_some_and(&is_read));
@@ -70,7 +71,7 @@ impl<'a> AdmittedShoot<'a> {
         }
     }
 
-    pub(crate) fn faults(&self) -> impl Iterator<Item = &ShootError<'a>> {
+    pub fn faults(&self) -> impl Iterator<Item = &ShootError<'a>> {
         self.mutation.iter().chain(&self.statics).chain(&self.admission).chain(&self.afterwards)
     }
 }
@@ -240,7 +241,7 @@ fn follows_from(error: &ShootError<'_>, other: &ShootError<'_>) -> bool {
 
 /// Defaults a Shoot without validating it.
 #[must_use]
-pub(crate) fn default_shoot<'a>(
+pub fn default_shoot<'a>(
     written: &Shoot<'a>,
     profile: ProfileAvailability<'_, 'a>,
 ) -> StoredShoot<'a> {

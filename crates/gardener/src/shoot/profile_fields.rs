@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use crate::base::model::cursor::Cursor;
+use cpcap_base::model::cursor::Cursor;
 
 /// The fields below `spec` that admission or maintenance compare with the profile.
 const DEPENDENT_FIELDS: [&str; 12] = [
@@ -53,7 +53,7 @@ fn pool_depends_on_profile(old: Cursor<'_>, new: Cursor<'_>) -> bool {
 }
 
 /// Whether the profile can decide the result of an update from one manifest to another.
-pub(crate) fn edit_depends_on_profile(old: Cursor<'_>, new: Cursor<'_>) -> bool {
+pub fn edit_depends_on_profile(old: Cursor<'_>, new: Cursor<'_>) -> bool {
     let old = old.field("spec");
     let new = new.field("spec");
     let old_pools = old.field("provider").field("workers");

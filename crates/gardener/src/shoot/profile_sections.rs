@@ -1,8 +1,9 @@
 //! Maps errors to the profile sections that they depend on, so that a Shoot can still be checked
 //! against a partly unreadable profile.
 
-use crate::base::model::shoot::Shoot;
-use crate::gardener::shoot::error::ShootErrorReason;
+use cpcap_base::model::shoot::Shoot;
+
+use crate::shoot::error::ShootErrorReason;
 
 const CAPABILITIES: &str = "spec.machineCapabilities";
 const IMAGES: &str = "spec.machineImages";
@@ -12,11 +13,11 @@ const REGIONS: &str = "spec.regions";
 const VOLUMES: &str = "spec.volumeTypes";
 
 /// The sections that determine a pool's default image.
-pub(crate) const IMAGE_SECTIONS: &[&str] = &[IMAGES, MACHINES, CAPABILITIES];
+pub const IMAGE_SECTIONS: &[&str] = &[IMAGES, MACHINES, CAPABILITIES];
 
 /// Reverts the defaults that came from unreadable sections. `is_read` tests a list of profile
 /// paths.
-pub(crate) fn revert_unreliable_defaults<'a>(
+pub fn revert_unreliable_defaults<'a>(
     stored: &mut Shoot<'a>,
     written: &Shoot<'a>,
     is_read: impl Fn(&[&'static str]) -> bool,
@@ -43,7 +44,6 @@ pub(crate) fn revert_unreliable_defaults<'a>(
 impl ShootErrorReason<'_> {
     /// The profile sections that this error depends on. `None` if it needs no profile, or all of
     /// it.
-    #[must_use]
     pub(crate) fn parts(&self) -> Option<&'static [&'static str]> {
         Some(match self {
             Self::NoKubernetesVersion { .. }
@@ -72,7 +72,7 @@ impl ShootErrorReason<'_> {
             Self::Reserved { .. } => &[MACHINES],
             Self::InternalConfig | Self::RepeatedZone(_) => &[],
             Self::Reference(_)
-            | Self::NoProfile { .. }
+            | Self::NoProfile
             | Self::Missing(_)
             | Self::RetiredProfileName
             | Self::Name(..)

@@ -1,10 +1,11 @@
 //! Validates a switch to a different profile (`docs/gardener/changes.md#switching-profiles`).
 
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::{ProfileReference, Shoot};
-use crate::gardener::shoot::error::{ProfileSwitchError, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::SPEC;
-use crate::gardener::shoot::request::ProfileAvailability;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::{ProfileReference, Shoot};
+
+use crate::shoot::error::{ProfileSwitchError, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::SPEC;
+use crate::shoot::request::ProfileAvailability;
 
 /// The CloudProfile that a reference resolves to, directly or as a parent.
 #[derive(Clone, Copy, PartialEq, Eq)]

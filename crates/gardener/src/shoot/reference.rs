@@ -1,11 +1,12 @@
 //! Validates and normalizes the profile reference (`docs/gardener/shoot.md#which-profile`).
 
-use crate::base::finding::ErrorType::{Forbidden, Required};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::normalised;
-use crate::base::model::shoot::{ProfileReference, Shoot};
-use crate::gardener::shoot::error::{ProfileReferenceError, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::{SPEC, read_if_set};
+use cpcap_base::finding::ErrorType::{Forbidden, Required};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::normalised;
+use cpcap_base::model::shoot::{ProfileReference, Shoot};
+
+use crate::shoot::error::{ProfileReferenceError, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::{SPEC, read_if_set};
 
 /// The default for `cloudProfile.kind`.
 const CLOUD_PROFILE: &str = "CloudProfile";
@@ -81,7 +82,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, errors: &mut ShootEr
             let span = shoot
                 .cloud_profile
                 .map_or(by_name.map_or(shoot.at, |name| name.span), |profile| profile.at);
-            let reason = ShootErrorReason::NoProfile { retired: false };
+            let reason = ShootErrorReason::NoProfile;
             errors.add_at(Required, &SPEC.field("cloudProfile").field("name"), span, reason);
         }
         if let Some(name) = by_name {

@@ -1,32 +1,29 @@
 //! Reduces the errors of every admission stage to one type without source locations, so that
 //! rejections can be compared between revisions and shared between Shoots.
 
-use crate::base::finding::ErrorType;
-use crate::base::model::path::{FieldPath, element};
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::secrets::{Secrecy, ValueContext};
-use crate::gardener::provider::lookup::NoArtifact;
-use crate::gardener::provider::shoots::{
-    ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
-};
-use crate::gardener::shoot::admission::{self, AdmissionContext};
-use crate::gardener::shoot::catalog::ProfileCatalog;
-use crate::gardener::shoot::decision::AdmissionDecision;
-use crate::gardener::shoot::error::{
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::path::{FieldPath, element};
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::secrets::{Secrecy, ValueContext};
+
+use crate::provider::lookup::NoArtifact;
+use crate::provider::shoots::{ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest};
+use crate::shoot::admission::{self, AdmissionContext};
+use crate::shoot::catalog::ProfileCatalog;
+use crate::shoot::decision::AdmissionDecision;
+use crate::shoot::error::{
     ImageCause, MachineTypeCause, ShootError, ShootErrorReason, ShootErrors,
 };
-use crate::gardener::shoot::unmanaged::ImagePolicy;
-use crate::gardener::shoot::validation::{
-    MAINTENANCE_OPERATION, ValidationPhase, Violation, ViolationKind,
-};
-use crate::gardener::shoot::webhook::WebhookProfile;
+use crate::shoot::unmanaged::ImagePolicy;
+use crate::shoot::validation::{MAINTENANCE_OPERATION, ValidationPhase, Violation, ViolationKind};
+use crate::shoot::webhook::WebhookProfile;
 
 /// An image name and version.
-pub(crate) type ImageVersion<'a> = (&'a str, &'a str);
+pub type ImageVersion<'a> = (&'a str, &'a str);
 
 /// One reason for which the API server or a webhook rejects a Shoot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Rejection<'a> {
+pub struct Rejection<'a> {
     /// The index of the worker pool.
     pub pool: Option<usize>,
     pub cause: RejectionCause<'a>,
@@ -34,14 +31,14 @@ pub(crate) struct Rejection<'a> {
 
 /// A machine type or a volume type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TypeName<'a> {
+pub enum TypeName<'a> {
     Machine(&'a str),
     Volume(&'a str),
 }
 
 /// What a Shoot is rejected for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum RejectionCause<'a> {
+pub enum RejectionCause<'a> {
     UnknownKubernetesVersion(&'a str),
     UnknownImage(ImageVersion<'a>),
     UnknownType(TypeName<'a>),
@@ -82,7 +79,7 @@ pub(crate) enum RejectionCause<'a> {
 
 impl RejectionCause<'_> {
     /// Whether two revisions have the same problem, although its details may have moved or changed.
-    pub(crate) fn is_like(&self, other: &Self) -> bool {
+    pub fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::NoArtifact(image, _), Self::NoArtifact(other, _)) => image == other,
             (Self::Invalid(path, _), Self::Invalid(other, _)) => path.pattern() == other.pattern(),
@@ -93,7 +90,7 @@ impl RejectionCause<'_> {
 
 impl<'a> AdmissionDecision<'a> {
     /// Lists the reasons for rejecting the request. It is admitted if there are none.
-    pub(crate) fn rejections(&self) -> Vec<Rejection<'a>> {
+    pub fn rejections(&self) -> Vec<Rejection<'a>> {
         let errors = self.admitted.faults().chain(&self.extension_errors);
         let mut rejections = convert_errors(errors, &self.admitted.shoot);
         rejections.extend(self.validation.violations.iter().filter_map(convert_violation));
@@ -103,7 +100,7 @@ impl<'a> AdmissionDecision<'a> {
 
 /// Lists what a stored Shoot uses although the profile no longer offers it to new Shoots and pools.
 /// Expired versions are left to maintenance.
-pub(crate) fn find_unavailable_entries<'a>(
+pub fn find_unavailable_entries<'a>(
     shoot: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,
 ) -> Vec<Rejection<'a>> {
@@ -119,7 +116,7 @@ pub(crate) fn find_unavailable_entries<'a>(
 
 /// Lists the values of a stored Shoot that the provider's webhook would reject in a new one, such as
 /// a floating pool. It compares these with `providerConfig` only when they change.
-pub(crate) fn find_disallowed_values<'a>(
+pub fn find_disallowed_values<'a>(
     shoot: &Shoot<'a>,
     profile: WebhookProfile<'_, 'a>,
 ) -> Vec<Rejection<'a>> {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::config::Gates;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::shoot::catalog::{ProfileCatalog, index_by_key};
+use cpcap_base::config::Gates;
+use cpcap_base::model::shoot::{Shoot, Worker};
+
+use crate::shoot::catalog::{ProfileCatalog, index_by_key};
 
 /// The result of resolving a Shoot's profile reference.
 #[derive(Clone, Copy, Debug)]
@@ -57,7 +58,7 @@ impl<'a> StoredShoot<'a> {
 
     /// Looks up a pool by name. The first duplicate wins, as in the API server.
     #[must_use]
-    pub(crate) fn worker(&self, name: &str) -> Option<&Worker<'a>> {
+    pub fn worker(&self, name: &str) -> Option<&Worker<'a>> {
         self.by_name.get(name).and_then(|index| self.shoot.workers.get(*index))
     }
 }

@@ -1,10 +1,11 @@
 //! The extensions that a Shoot names, and that cpcap has no rules for.
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::gardener::shoot::validation::Extension;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
 
-pub(crate) struct UnknownExtension<'t> {
+use crate::shoot::validation::Extension;
+
+pub struct UnknownExtension<'t> {
     /// The map whose `type` names the extension.
     pub section: Cursor<'t>,
     pub path: FieldPath,
@@ -15,7 +16,7 @@ pub(crate) struct UnknownExtension<'t> {
 }
 
 /// `provider` is the provider whose rules apply to the Shoot. `None` if they are turned off.
-pub(crate) fn find_unknown_extensions<'t>(
+pub fn find_unknown_extensions<'t>(
     spec: Cursor<'t>,
     provider: Option<&str>,
 ) -> Vec<UnknownExtension<'t>> {

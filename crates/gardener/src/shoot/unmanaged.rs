@@ -1,13 +1,13 @@
 //! Self-hosted Shoots without a binding. Gardener does not create their machines, so it does not
 //! choose their image versions either.
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
-use crate::base::release::{Behavior, GardenerRelease};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::{Shoot, UpdateStrategy, Worker};
+use cpcap_base::release::{Behavior, GardenerRelease};
 
 /// How Gardener treats the machine images of a Shoot's pools.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ImagePolicy {
+pub enum ImagePolicy {
     /// They are defaulted from the profile, validated against it, and maintained.
     Managed,
     /// Only an omitted image is defaulted.
@@ -16,7 +16,7 @@ pub(crate) enum ImagePolicy {
 }
 
 impl ImagePolicy {
-    pub(crate) fn of(manifest: Cursor<'_>, release: GardenerRelease) -> Self {
+    pub fn of(manifest: Cursor<'_>, release: GardenerRelease) -> Self {
         if !is_unmanaged(manifest) || !release.has(Behavior::UnmanagedImageVersions) {
             Self::Managed
         } else if release.has(Behavior::UnmanagedUpdateStrategy) {
@@ -26,21 +26,21 @@ impl ImagePolicy {
         }
     }
 
-    pub(crate) fn is_managed(self) -> bool {
+    pub fn is_managed(self) -> bool {
         self == Self::Managed
     }
 
-    pub(crate) fn defaults_image_of(self, worker: &Worker<'_>) -> bool {
+    pub fn defaults_image_of(self, worker: &Worker<'_>) -> bool {
         self.is_managed() || self == Self::Unchecked && worker.image.is_none()
     }
 }
 
-pub(crate) fn is_self_hosted(manifest: Cursor<'_>) -> bool {
+pub fn is_self_hosted(manifest: Cursor<'_>) -> bool {
     let pools = manifest.field("spec").field("provider").field("workers");
     pools.list(|pool| pool.field("controlPlane").is_set()).contains(&true)
 }
 
-pub(crate) fn is_unmanaged(manifest: Cursor<'_>) -> bool {
+pub fn is_unmanaged(manifest: Cursor<'_>) -> bool {
     let spec = manifest.field("spec");
     !spec.field("credentialsBindingName").is_set()
         && !spec.field("secretBindingName").is_set()
@@ -48,7 +48,7 @@ pub(crate) fn is_unmanaged(manifest: Cursor<'_>) -> bool {
 }
 
 /// Reads a Shoot, with the one default that depends on fields which the typed Shoot lacks.
-pub(crate) fn read_shoot(manifest: Cursor<'_>, release: GardenerRelease) -> Shoot<'_> {
+pub fn read_shoot(manifest: Cursor<'_>, release: GardenerRelease) -> Shoot<'_> {
     let mut shoot = Shoot::read(manifest);
     if is_unmanaged(manifest) && release.has(Behavior::UnmanagedUpdateStrategy) {
         for worker in &mut shoot.workers.value {

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::shoots;
-use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
-use crate::gardener::shoot::pipeline::AdmittedShoot;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+
+use crate::provider::Provider;
+use crate::provider::shoots;
+use crate::shoot::error::{ShootError, ShootErrorReason};
+use crate::shoot::pipeline::AdmittedShoot;
 
 /// The profile as a provider webhook sees it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct WebhookProfile<'o, 'a> {
+pub struct WebhookProfile<'o, 'a> {
     pub provider: &'static Provider,
     pub profile: &'o CloudProfile<'a>,
     /// Whether it is a NamespacedCloudProfile, merged into its parent.

@@ -2,18 +2,19 @@
 
 use std::{fmt, io};
 
-use crate::base::coverage::UNRENDERED;
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::base::source::rendering::Rendering;
-use crate::host::CliError;
-use crate::host::process::ProcessError;
-use crate::input::landscapes::files::ciphertext::CLEAR_TEXT_HELP;
-use crate::input::landscapes::files::limits::Limit;
-use crate::input::repository::{FileTree, SkipReason, is_pattern, is_within, split_path};
+use cpcap_base::coverage::UNRENDERED;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_host::CliError;
+use cpcap_host::process::ProcessError;
+
+use crate::landscapes::files::ciphertext::CLEAR_TEXT_HELP;
+use crate::landscapes::files::limits::Limit;
+use crate::repository::{FileTree, SkipReason, is_pattern, is_within, split_path};
 
 #[derive(Debug)]
-pub(crate) enum RenderError {
+pub enum RenderError {
     Missing(String),
     /// A pattern among values files that have one already.
     SecondPattern(String),
@@ -171,7 +172,7 @@ impl std::error::Error for RenderError {}
 
 /// A [`RenderError`] with the source and revision in which it occurred.
 #[derive(Debug)]
-pub(crate) struct SourceError {
+pub struct SourceError {
     pub source: String,
     /// The file that most likely needs a correction, as reports name it.
     pub file: String,
@@ -182,7 +183,7 @@ pub(crate) struct SourceError {
 
 /// The mistakes in the inputs because of which a source does not render. There is at least one.
 #[derive(Debug)]
-pub(crate) struct FailureCauses {
+pub struct FailureCauses {
     pub findings: Vec<Finding>,
     pub sources: Sources,
 }
@@ -205,7 +206,7 @@ impl std::error::Error for SourceError {}
 
 impl SourceError {
     /// Takes the causes out of an error, for a command that prints them as findings.
-    pub(crate) fn take_causes(error: &mut CliError) -> Option<Box<FailureCauses>> {
+    pub fn take_causes(error: &mut CliError) -> Option<Box<FailureCauses>> {
         let CliError::Operation(cause) = error else { return None };
         cause.downcast_mut::<Self>()?.causes.take()
     }

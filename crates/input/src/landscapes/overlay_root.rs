@@ -4,12 +4,13 @@ use std::collections::HashSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::host::CliResult;
-use crate::host::paths::normalize_path;
-use crate::input::landscapes::files::content::{list_at, parse_documents};
-use crate::input::landscapes::workspace::open_work_tree;
-use crate::input::repository::{FileTree, Repository};
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_host::CliResult;
+use cpcap_host::paths::normalize_path;
+
+use crate::landscapes::files::content::{list_at, parse_documents};
+use crate::landscapes::workspace::open_work_tree;
+use crate::repository::{FileTree, Repository};
 
 /// Opens the tree of `cwd` if it has `directory`, and otherwise the one that `directory` belongs to.
 pub(super) fn open_enclosing_tree(

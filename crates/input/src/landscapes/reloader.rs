@@ -7,25 +7,26 @@ use std::mem::take;
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::analysis::probes::volatility::VolatileFields;
-use crate::base::config::file::LandscapeConfig;
-use crate::base::revisions::Revisions;
-use crate::base::source::rendering::Volatility;
-use crate::base::source::{FileId, GapEffect, Sources};
-use crate::input::landscapes::assembly::discovery::discover;
-use crate::input::landscapes::assembly::revisions::assemble;
-use crate::input::landscapes::error::SourceError;
-use crate::input::landscapes::loading::failures::describe_fatal;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::snapshot::LoaderSnapshot;
-use crate::input::landscapes::loading::loader::cache::{DestinationUse, LoaderCache};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::volatility::find_volatility;
-use crate::input::repository::FileTree;
+use cpcap_analysis::landscape::kustomize::is_kustomization;
+use cpcap_analysis::probes::volatility::VolatileFields;
+use cpcap_base::config::file::LandscapeConfig;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::rendering::Volatility;
+use cpcap_base::source::{FileId, GapEffect, Sources};
+
+use crate::landscapes::assembly::discovery::discover;
+use crate::landscapes::assembly::revisions::assemble;
+use crate::landscapes::error::SourceError;
+use crate::landscapes::loading::failures::describe_fatal;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::loader::cache::snapshot::LoaderSnapshot;
+use crate::landscapes::loading::loader::cache::{DestinationUse, LoaderCache};
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::landscapes::loading::sources::load_landscape;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::volatility::find_volatility;
+use crate::repository::FileTree;
 
 pub(crate) struct Reloader {
     snapshot: Arc<LoaderSnapshot>,
@@ -58,7 +59,7 @@ pub(crate) struct Reloaded {
 
 /// What differs between two renders of the same files.
 #[derive(Default)]
-pub(crate) struct RandomOutput {
+pub struct RandomOutput {
     /// The paths of the manifests.
     pub manifests: BTreeSet<String>,
     pub fields: VolatileFields,

@@ -2,20 +2,21 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::host::paths::normalize_path;
-use crate::host::{CliError, CliResult};
-use crate::input::exports::split_landscape;
-use crate::input::reader::InputReader;
+use cpcap_host::paths::normalize_path;
+use cpcap_host::{CliError, CliResult};
+
+use crate::exports::split_landscape;
+use crate::reader::InputReader;
 
 /// The two values of one `--rendered`.
-pub(crate) struct RenderedPaths {
+pub struct RenderedPaths {
     pub landscape: Option<String>,
     pub old: PathBuf,
     pub new: PathBuf,
 }
 
 /// Returns the pairs, and makes their landscapes known to `reader`.
-pub(crate) fn parse_rendered_paths(
+pub fn parse_rendered_paths(
     values: &[PathBuf],
     reader: &mut InputReader<'_>,
     cwd: &Path,

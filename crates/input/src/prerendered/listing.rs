@@ -2,13 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::base::model::object::GROUP;
-use crate::base::yaml;
-use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
-use crate::host::paths::is_finder_metadata;
-use crate::host::{CliError, CliResult};
-use crate::input::inputs;
-use crate::input::landscapes::has_object_document;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::yaml;
+use cpcap_compare::changed_files::{ChangedFile, Obstacle, Reach};
+use cpcap_host::paths::is_finder_metadata;
+use cpcap_host::{CliError, CliResult};
+
+use crate::inputs;
+use crate::landscapes::has_object_document;
 
 #[derive(Default)]
 pub(super) struct OutputListing {

@@ -6,25 +6,26 @@ mod pairing;
 
 use std::path::Path;
 
-use crate::base::coverage::UNREAD_EDIT;
-use crate::base::source::{InputGap, Source, Sources};
-use crate::base::text::Substitution;
-use crate::compare::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
-use crate::host::paths::resolve_argument;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::flags::InputArgs;
-use crate::input::inputs;
-use crate::input::landscapes::{LandscapeManifests, find_added_suppressions, has_nested_object};
-use crate::input::reader::InputReader;
-use crate::input::runner::RevisionManifests;
+use cpcap_base::coverage::UNREAD_EDIT;
+use cpcap_base::source::{InputGap, Source, Sources};
+use cpcap_base::text::Substitution;
+use cpcap_compare::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
+use cpcap_host::paths::resolve_argument;
+use cpcap_host::{CliError, CliResult, Io};
 
-pub(crate) use arguments::{RenderedPaths, parse_rendered_paths};
+use crate::flags::InputArgs;
+use crate::inputs;
+use crate::landscapes::{LandscapeManifests, find_added_suppressions, has_nested_object};
+use crate::reader::InputReader;
+use crate::runner::RevisionManifests;
+
+pub use arguments::{RenderedPaths, parse_rendered_paths};
 
 use listing::OutputListing;
 use pairing::{RenderedOutput, pair_files};
 
 /// Reads the outputs. Those of the same landscape are combined.
-pub(crate) fn load_rendered_outputs(
+pub fn load_rendered_outputs(
     outputs: &[RenderedPaths],
     reader: &InputReader<'_>,
     io: &mut Io<'_>,

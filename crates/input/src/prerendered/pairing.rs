@@ -4,14 +4,15 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::object::GROUP;
-use crate::base::source::{Source, Sources};
-use crate::base::yaml::{self, NodeValue, YamlDocument};
-use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
-use crate::input::inputs;
-use crate::input::landscapes::find_syntax_error;
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml::{self, NodeValue, YamlDocument};
+use cpcap_compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
+
+use crate::inputs;
+use crate::landscapes::find_syntax_error;
 
 /// One side of `--rendered`.
 pub(super) struct RenderedOutput {

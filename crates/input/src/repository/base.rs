@@ -1,10 +1,11 @@
 //! Finds the revision that a branch is compared with.
 
-use crate::host::Io;
-use crate::input::repository::git::{Commit, GitError, Repository};
+use cpcap_host::Io;
+
+use crate::repository::git::{Commit, GitError, Repository};
 
 /// The commit at which `HEAD` diverged from the branch that it will be merged into.
-pub(crate) struct BaseRevision {
+pub struct BaseRevision {
     pub commit: Commit,
     pub newer_commits: Option<NewerCommits>,
     /// The name of the target branch, if the clone lacks it, so that its newer commits are unknown.
@@ -12,13 +13,13 @@ pub(crate) struct BaseRevision {
 }
 
 /// The commits of the target branch that `HEAD` lacks.
-pub(crate) struct NewerCommits {
+pub struct NewerCommits {
     pub tip: Commit,
     pub count: usize,
 }
 
 /// Uses `base`, the target of the pull request, or the default branch.
-pub(crate) fn find_base(
+pub fn find_base(
     repository: &Repository,
     base: Option<&str>,
     io: &Io<'_>,

@@ -6,8 +6,8 @@ use std::process::{ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::Mutex;
 use std::thread;
 
-use crate::base::threads::lock;
-use crate::host::process::ChildGuard;
+use cpcap_base::threads::lock;
+use cpcap_host::process::ChildGuard;
 
 const ATTRIBUTES: [&str; 6] = ["check-attr", "--stdin", "-z", "filter", "text", "eol"];
 const UNSET: &str = "unset";

@@ -3,14 +3,14 @@
 use std::fmt;
 use std::path::{Component, Path, PathBuf};
 
-use crate::host::paths::{find_checkout_root, normalize_path};
+use cpcap_host::paths::{find_checkout_root, normalize_path};
 
 /// The maximum number of symbolic links in one path, as on Linux.
 const MAX_LINKS: usize = 40;
 
 /// Why a path must not be read or written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ConfinementError {
+pub enum ConfinementError {
     Outside,
     LinkLeavesRepository,
 }
@@ -30,23 +30,23 @@ impl fmt::Display for ConfinementError {
 impl std::error::Error for ConfinementError {}
 
 /// The git checkout that contains the working directory. Outside a checkout, every path is allowed.
-pub(crate) struct Confinement {
+pub struct Confinement {
     /// The root as the working directory spells it, and with symbolic links resolved.
     roots: Option<[PathBuf; 2]>,
 }
 
 impl Confinement {
-    pub(crate) fn new(cwd: &Path) -> Self {
+    pub fn new(cwd: &Path) -> Self {
         find_checkout_root(cwd).map_or(Self { roots: None }, Self::at)
     }
 
-    pub(crate) fn at(root: &Path) -> Self {
+    pub fn at(root: &Path) -> Self {
         Self { roots: Some([normalize_path(root), resolve_links(root, &mut |_| {})]) }
     }
 
     /// Fails if a symbolic link in the checkout takes the absolute `path` out of it. A path that the
     /// user spelled out can be anywhere. The file need not exist.
-    pub(crate) fn check(&self, path: &Path) -> Result<(), ConfinementError> {
+    pub fn check(&self, path: &Path) -> Result<(), ConfinementError> {
         let Some([_, root]) = &self.roots else {
             return Ok(());
         };
@@ -60,7 +60,7 @@ impl Confinement {
     }
 
     /// Like `check`, for a path from a file in the checkout, which must not name the outside either.
-    pub(crate) fn require_inside(&self, path: &Path) -> Result<(), ConfinementError> {
+    pub fn require_inside(&self, path: &Path) -> Result<(), ConfinementError> {
         match &self.roots {
             Some([root, _]) if !is_in_work_tree(&normalize_path(path), root) => {
                 Err(ConfinementError::Outside)

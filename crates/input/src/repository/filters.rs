@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 
-use crate::host::paths::find_checkout_root;
-use crate::input::repository::git::Repository;
+use cpcap_host::paths::find_checkout_root;
+
+use crate::repository::git::Repository;
 
 /// Returns the positions of the secret files among `paths`, which must have no symbolic links.
 /// git is only run for a repository whose attributes name a filter.

@@ -7,18 +7,19 @@ use std::sync::OnceLock;
 use std::time::Duration;
 use std::{fmt, io};
 
-use crate::host::CliError;
-use crate::host::process::{ProcessError, ProcessLimits, capture_output};
-use crate::input::repository::batch::{BatchProcesses, FileAttributes};
-use crate::input::repository::settings::{self, GitSettings};
-use crate::input::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
+use cpcap_host::CliError;
+use cpcap_host::process::{ProcessError, ProcessLimits, capture_output};
+
+use crate::repository::batch::{BatchProcesses, FileAttributes};
+use crate::repository::settings::{self, GitSettings};
+use crate::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
 
 const REMOTE_HEAD: &str = "refs/remotes/origin/HEAD";
 const LIMITS: ProcessLimits =
     ProcessLimits { timeout: Duration::from_secs(600), max_output: 1 << 30 };
 
 #[derive(Debug)]
-pub(crate) enum GitError {
+pub enum GitError {
     NotARepository,
     UnknownRevision(String),
     NoMergeBase(String, String),
@@ -60,7 +61,7 @@ impl From<GitError> for CliError {
 
 /// A resolved revision.
 #[derive(Clone, Debug)]
-pub(crate) struct Commit {
+pub struct Commit {
     /// The name shown in reports.
     pub label: String,
     /// The name by which it, or the branch that it is the merge base with, was selected.
@@ -70,7 +71,7 @@ pub(crate) struct Commit {
 
 /// A git repository, or a submodule of one. Its clones share their processes and what was read.
 #[derive(Clone)]
-pub(crate) struct Repository {
+pub struct Repository {
     pub root: PathBuf,
     is_submodule: bool,
     shared: Arc<SharedState>,
@@ -91,7 +92,7 @@ impl Repository {
     }
 
     /// Finds the repository that contains `directory`.
-    pub(crate) fn discover(directory: &Path) -> Result<Self, GitError> {
+    pub fn discover(directory: &Path) -> Result<Self, GitError> {
         let (depth, remote_head) = Self::at(directory).read_position()?;
         let repository = Self::at(directory.ancestors().nth(depth).unwrap_or(directory));
         repository.shared.remote_head.get_or_init(|| remote_head);
@@ -147,13 +148,13 @@ impl Repository {
         }
     }
 
-    pub(crate) fn has_work_tree(&self) -> Result<bool, GitError> {
+    pub fn has_work_tree(&self) -> Result<bool, GitError> {
         Ok(self.text(&["rev-parse", "--is-inside-work-tree"])? == "true")
     }
 
     /// Unlike git, prefers the remote branch `origin/main` to a tag or local branch of that name,
     /// which a contributor could have pushed.
-    pub(crate) fn resolve(&self, name: &str) -> Result<Commit, GitError> {
+    pub fn resolve(&self, name: &str) -> Result<Commit, GitError> {
         match name.contains('/').then(|| self.resolve_in("refs/remotes/", name)) {
             Some(Ok(commit)) => Ok(commit),
             _ => self.resolve_in("", name),
@@ -176,7 +177,7 @@ impl Repository {
         })
     }
 
-    pub(crate) fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
+    pub fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
         let id = if base.id == head.id {
             Some(base.id.clone())
         } else {
@@ -288,7 +289,7 @@ impl Repository {
 }
 
 /// Lists branches and tags. Returns nothing outside a repository.
-pub(crate) fn ref_names(directory: &Path) -> Vec<String> {
+pub fn ref_names(directory: &Path) -> Vec<String> {
     let args =
         ["for-each-ref", "--format=%(refname:short)", "refs/heads", "refs/remotes", "refs/tags"];
     let names = Repository::at(directory).text(&args).unwrap_or_default();

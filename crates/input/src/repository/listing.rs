@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::base::threads::lock;
-use crate::input::repository::git::{Commit, GitError, Repository};
-use crate::input::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
-use crate::input::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
-use crate::input::repository::{
+use cpcap_base::threads::lock;
+
+use crate::repository::git::{Commit, GitError, Repository};
+use crate::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
+use crate::repository::walk::{SkippedFiles, UnsafeIgnoreFile, walk_directory};
+use crate::repository::{
     Origin, find_secret_files, find_skipped_tracked_files, is_within, join_path, split_path,
 };
 
@@ -22,7 +23,7 @@ const MAX_LINK_DEPTH: usize = 16;
 const MAX_LINKED_FILES: usize = 200_000;
 
 impl FileTree {
-    pub(crate) fn from_commit(
+    pub fn from_commit(
         repository: &Repository,
         commit: &Commit,
         max_file_size: u64,
@@ -50,10 +51,7 @@ impl FileTree {
 
     /// Lists tracked files, and untracked files that git does not ignore. Files outside a sparse
     /// checkout come from the index.
-    pub(crate) fn from_work_tree(
-        repository: &Repository,
-        max_file_size: u64,
-    ) -> Result<Self, GitError> {
+    pub fn from_work_tree(repository: &Repository, max_file_size: u64) -> Result<Self, GitError> {
         repository.reject_unsafe_files()?;
         let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.add_work_tree(repository, "")?;
@@ -61,10 +59,7 @@ impl FileTree {
     }
 
     /// Lists a directory, which need not be in a checkout, without the untracked files that git ignores.
-    pub(crate) fn from_directory(
-        root: &Path,
-        max_file_size: u64,
-    ) -> Result<Self, UnsafeIgnoreFile> {
+    pub fn from_directory(root: &Path, max_file_size: u64) -> Result<Self, UnsafeIgnoreFile> {
         let mut builder = TreeBuilder::new(&Repository::at(root), max_file_size);
         let listing = walk_directory(root, SkippedFiles::Ignored, |_| true)?;
         for file in listing.paths.iter().chain(&find_skipped_tracked_files(&listing, root)) {

@@ -14,14 +14,16 @@ mod tracked;
 mod tree;
 mod walk;
 
-pub(crate) use base::{NewerCommits, find_base};
-pub(crate) use confinement::Confinement;
+pub(crate) use base::NewerCommits;
+pub use base::find_base;
+pub use confinement::Confinement;
 pub(crate) use filters::find_secret_files;
-pub(crate) use git::{Commit, Repository, ref_names};
+pub use git::{Commit, Repository, ref_names};
 pub(crate) use origin::{Origin, normalize_url};
 pub(crate) use tracked::find_skipped_tracked_files;
-pub(crate) use tree::{FileTree, SkipReason};
-pub(crate) use walk::{SkippedFiles, walk_directory};
+pub use tree::FileTree;
+pub(crate) use tree::SkipReason;
+pub use walk::{SkippedFiles, walk_directory};
 
 /// Resolves `path` against `directory`. Returns `None` if it is absolute or leaves the root.
 pub(crate) fn join_path(directory: &str, path: &str) -> Option<String> {
@@ -42,7 +44,7 @@ pub(crate) fn join_path(directory: &str, path: &str) -> Option<String> {
 }
 
 /// Splits a path into its directory and file name.
-pub(crate) fn split_path(path: &str) -> (&str, &str) {
+pub fn split_path(path: &str) -> (&str, &str) {
     path.rsplit_once('/').unwrap_or(("", path))
 }
 
@@ -67,7 +69,7 @@ pub(crate) fn is_pattern(path: &str) -> bool {
     path.contains(['*', '?', '['])
 }
 
-pub(crate) fn is_manifest_name(path: &str) -> bool {
+pub fn is_manifest_name(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, extension)| {
         ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
     })

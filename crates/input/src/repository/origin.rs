@@ -2,10 +2,10 @@
 
 use std::sync::OnceLock;
 
-use crate::input::repository::git::{Commit, Repository};
+use crate::repository::git::{Commit, Repository};
 
 /// What git knows about the repository of a tree. git only runs when a question is asked.
-pub(crate) struct Origin {
+pub struct Origin {
     pub(super) repository: Repository,
     /// The name by which the revision was selected.
     revision: Option<String>,

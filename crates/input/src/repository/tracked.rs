@@ -4,10 +4,11 @@ use std::collections::{BTreeSet, HashSet};
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
 
-use crate::host::paths::find_checkout_root;
-use crate::input::repository::git::list_tracked_files;
-use crate::input::repository::is_hidden;
-use crate::input::repository::walk::DirectoryListing;
+use cpcap_host::paths::find_checkout_root;
+
+use crate::repository::git::list_tracked_files;
+use crate::repository::is_hidden;
+use crate::repository::walk::DirectoryListing;
 
 /// Returns the tracked files that the walk of `root` skipped, unless they are hidden. git does not
 /// apply its ignore rules to those. It is only run in a checkout in which something was skipped.

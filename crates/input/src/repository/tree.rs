@@ -8,16 +8,17 @@ use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
-use crate::host::disk;
-use crate::host::paths::{identify_path, is_finder_metadata};
-use crate::host::process::ProcessError;
-use crate::input::repository::git::Repository;
-use crate::input::repository::{Confinement, Origin, is_manifest_name, is_within, split_path};
-use crate::input::values;
+use cpcap_host::disk;
+use cpcap_host::paths::{identify_path, is_finder_metadata};
+use cpcap_host::process::ProcessError;
+
+use crate::repository::git::Repository;
+use crate::repository::{Confinement, Origin, is_manifest_name, is_within, split_path};
+use crate::values;
 
 /// Why the contents of a path are unavailable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum SkipReason {
+pub enum SkipReason {
     TooLarge(u64),
     MissingSubmodule,
     UnresolvedLink,
@@ -105,7 +106,7 @@ impl TreeEntry {
 
 /// The files of one revision, with submodules and symbolic links expanded.
 #[derive(Clone)]
-pub(crate) struct FileTree {
+pub struct FileTree {
     pub root: PathBuf,
     /// The name of the revision. `None` for files on disk.
     pub label: Option<String>,
@@ -147,7 +148,7 @@ impl FileTree {
     }
 
     /// Lists `path` itself if it is a file, or the files inside it, in order.
-    pub(crate) fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
+    pub fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
         let from = self.entries.range::<str, _>((Bound::Included(path), Bound::Unbounded));
         from.map(|(file, _)| file.as_str())
             .take_while(|file| file.starts_with(path))
@@ -181,7 +182,7 @@ impl FileTree {
     }
 
     /// Returns whether `path` is a file, or a directory with files.
-    pub(crate) fn has_files_in(&self, path: &str) -> bool {
+    pub fn has_files_in(&self, path: &str) -> bool {
         let prefix = format!("{path}/");
         let mut following = self.entries.range(prefix.clone()..);
         path.is_empty() && !self.entries.is_empty()
@@ -190,7 +191,7 @@ impl FileTree {
     }
 
     /// Returns the git object ID of a file, unless it is untracked or modified.
-    pub(crate) fn object_id(&self, path: &str) -> Option<&str> {
+    pub fn object_id(&self, path: &str) -> Option<&str> {
         self.entries.get(path)?.id.as_deref()
     }
 
@@ -203,7 +204,7 @@ impl FileTree {
         paths
     }
 
-    pub(crate) fn contains(&self, path: &str) -> bool {
+    pub fn contains(&self, path: &str) -> bool {
         self.entries.contains_key(path)
     }
 
@@ -221,23 +222,23 @@ impl FileTree {
     }
 
     /// Resolves symbolic links in the path of a file.
-    pub(crate) fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
+    pub fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
         self.entries.get(path).and_then(|entry| entry.link_target.as_deref()).unwrap_or(path)
     }
 
     /// Converts a normalized absolute path. Returns `None` if it is outside the tree.
-    pub(crate) fn relative_path(&self, path: &Path) -> Option<String> {
+    pub fn relative_path(&self, path: &Path) -> Option<String> {
         let path = path.strip_prefix(&self.root).ok()?.to_string_lossy();
         Some(path.replace(std::path::MAIN_SEPARATOR, "/"))
     }
 
     /// Like [`Self::relative_path`], for any path that is absolute or relative to `cwd`.
-    pub(crate) fn locate(&self, path: impl AsRef<Path>, cwd: &Path) -> Option<String> {
+    pub fn locate(&self, path: impl AsRef<Path>, cwd: &Path) -> Option<String> {
         self.relative_path(&identify_path(cwd, path))
     }
 
     /// Returns whether `path` has the same contents in both trees, or exists in neither.
-    pub(crate) fn is_unchanged(&self, other: &Self, path: &str) -> bool {
+    pub fn is_unchanged(&self, other: &Self, path: &str) -> bool {
         match (self.entries.get(path), other.entries.get(path)) {
             (Some(left), Some(right)) => match (&left.id, &right.id) {
                 (Some(left), Some(right)) => left == right,
@@ -271,7 +272,7 @@ impl FileTree {
     }
 
     /// Like [`Self::read`], with another size limit.
-    pub(crate) fn read_up_to(&self, path: &str, limit: u64) -> Result<Vec<u8>, SkipReason> {
+    pub fn read_up_to(&self, path: &str, limit: u64) -> Result<Vec<u8>, SkipReason> {
         let entry =
             self.entries.get(path).ok_or_else(|| io::Error::from(io::ErrorKind::NotFound))?;
         let bytes = match &entry.storage {
@@ -309,7 +310,7 @@ impl FileTree {
 
     /// Reads a file as text. An unavailable file is empty.
     pub(crate) fn read_lossy(&self, path: &str) -> String {
-        crate::base::yaml::decode_text(self.read_normalized(path).unwrap_or_default())
+        cpcap_base::yaml::decode_text(self.read_normalized(path).unwrap_or_default())
             .unwrap_or_else(|(_, text)| text)
     }
 

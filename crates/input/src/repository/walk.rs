@@ -4,18 +4,18 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use std::{fmt, fs};
 
+use cpcap_host::CliError;
+use cpcap_host::disk::reject_special_file;
 use ignore::{DirEntry, Walk, WalkBuilder};
 
-use crate::host::CliError;
-use crate::host::disk::reject_special_file;
-use crate::input::repository::Confinement;
+use crate::repository::Confinement;
 
 /// The files that git, Helm or Flux reads as settings.
 const TOOL_SETTINGS: [&str; 4] = [".gitattributes", ".gitmodules", ".helmignore", ".sourceignore"];
 
 /// An ignore file, or a similar one, whose reading might never end.
 #[derive(Clone, Debug)]
-pub(crate) struct UnsafeIgnoreFile {
+pub struct UnsafeIgnoreFile {
     pub path: PathBuf,
     pub reason: String,
 }
@@ -36,7 +36,7 @@ impl From<UnsafeIgnoreFile> for CliError {
 
 /// Which files a walk leaves out. `.ignore` files have no effect, because git does not read them.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SkippedFiles {
+pub enum SkippedFiles {
     None,
     /// `.git`, and the files that match git's ignore rules.
     Ignored,
@@ -44,7 +44,7 @@ pub(crate) enum SkippedFiles {
 }
 
 #[derive(Default)]
-pub(crate) struct DirectoryListing {
+pub struct DirectoryListing {
     /// The files, links and directories, starting with the root.
     pub paths: Vec<PathBuf>,
     pub(super) directories: Vec<PathBuf>,
@@ -70,7 +70,7 @@ impl DirectoryListing {
 }
 
 /// Lists `root` and everything below it that `is_wanted`. Links to directories are not followed.
-pub(crate) fn walk_directory(
+pub fn walk_directory(
     root: &Path,
     skipped: SkippedFiles,
     is_wanted: impl Fn(&Path) -> bool + Send + Sync + 'static,

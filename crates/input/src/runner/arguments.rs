@@ -3,20 +3,20 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use cpcap_analysis::embedded::MANAGED_PROFILE;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::model::object::{GROUP, ObjectKind};
+use cpcap_base::source::Source;
+use cpcap_base::yaml::may_be_template;
+use cpcap_host::{CliError, CliResult, Io};
 use serde_json::Value;
 
 use super::unread::is_chart_template;
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::embedded::MANAGED_PROFILE;
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::config::file::ManifestSource;
-use crate::base::model::object::{GROUP, ObjectKind};
-use crate::base::source::Source;
-use crate::base::yaml::may_be_template;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs::has_manifest_extension;
-use crate::input::landscapes::{
+use crate::inputs::has_manifest_extension;
+use crate::landscapes::{
     CHART_FILE, DeployerKind, find_syntax_error, has_only_objects, parse_documents,
 };
 

@@ -6,23 +6,24 @@ use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_analysis::machine_catalog::coverage::{CatalogCoverage, CoverageRecorder};
+use cpcap_analysis::machine_catalog::read_catalog;
+use cpcap_analysis::machine_catalog::unused::CatalogProblem;
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::file::ConfigProblem;
+use cpcap_base::machine_catalog::{MachineCatalog, MachineCatalogs};
+use cpcap_host::paths::normalize_path;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_linter::rules::design::catalog_mismatch;
+
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::machine_catalog::coverage::{CatalogCoverage, CoverageRecorder};
-use crate::analysis::machine_catalog::read_catalog;
-use crate::analysis::machine_catalog::unused::CatalogProblem;
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::file::ConfigProblem;
-use crate::base::machine_catalog::{MachineCatalog, MachineCatalogs};
-use crate::host::paths::normalize_path;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::reader::InputReader;
-use crate::input::repository::Confinement;
-use crate::linter::rules::design::catalog_mismatch;
+use crate::reader::InputReader;
+use crate::repository::Confinement;
 
 /// A catalog that is yet to be read.
 #[derive(Clone)]
-pub(crate) struct CatalogFile {
+pub struct CatalogFile {
     pub name: String,
     pub path: PathBuf,
     is_configured: bool,
@@ -53,7 +54,7 @@ pub(super) fn list_catalogs(
 }
 
 /// Lists the machine types of the readable catalogs, for completion.
-pub(crate) fn list_catalog_types(
+pub fn list_catalog_types(
     flags: &[PathBuf],
     reader: &InputReader<'_>,
     io: &Io<'_>,
@@ -149,7 +150,7 @@ pub(super) struct CatalogAudit {
 
 /// What the catalogs verify, and which parts of them and of their settings are ignored.
 #[derive(Default)]
-pub(crate) struct CatalogReport {
+pub struct CatalogReport {
     pub coverage: Option<String>,
     pub catalog_problems: Vec<CatalogProblem>,
     pub setting_problems: Vec<ConfigProblem>,
@@ -168,13 +169,13 @@ impl CatalogAudit {
 
 impl LoadedInputs<'_> {
     /// Returns where the command records the profiles of this landscape, if there are catalogs.
-    pub(crate) fn coverage_recorder(&self) -> Option<&CoverageRecorder> {
+    pub fn coverage_recorder(&self) -> Option<&CoverageRecorder> {
         self.catalog_audit.as_ref().map(|audit| &audit.recorder)
     }
 
     /// Checks the catalogs of `--machine-catalog` against a landscape. `has_effect` is whether the
     /// output can show what they say.
-    pub(crate) fn audit_catalogs(
+    pub fn audit_catalogs(
         &self,
         snapshot: &Snapshot<'_>,
         has_effect: bool,
@@ -201,7 +202,7 @@ impl LoadedInputs<'_> {
     }
 
     /// Once every landscape is recorded, fails if a catalog describes none of their profiles.
-    pub(crate) fn require_fitting_catalogs(&self) -> CliResult<()> {
+    pub fn require_fitting_catalogs(&self) -> CliResult<()> {
         let Some((audit, coverage)) = self.finish_audit() else {
             return Ok(());
         };
@@ -219,7 +220,7 @@ impl LoadedInputs<'_> {
         })
     }
 
-    pub(crate) fn review_catalogs(&self) -> CatalogReport {
+    pub fn review_catalogs(&self) -> CatalogReport {
         let Some((audit, coverage)) = self.finish_audit() else {
             return CatalogReport::default();
         };

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::Source;
+use cpcap_host::paths::matches_patterns;
+use cpcap_host::{CliResult, Io};
+
 use super::{LoadedInputs, Loader, RevisionManifests};
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::Source;
-use crate::host::paths::matches_patterns;
-use crate::host::{CliResult, Io};
-use crate::input::landscapes::{Workspace, list_possible_users, object_identities, open_work_tree};
-use crate::input::repository::FileTree;
+use crate::landscapes::{Workspace, list_possible_users, object_identities, open_work_tree};
+use crate::repository::FileTree;
 
 impl Loader<'_> {
     /// Returns the landscapes that use the file, and its absolute path. Returns `None` unless the

@@ -1,12 +1,13 @@
 //! Reads pasted examples as CloudProfiles: fragments that start at `spec:`, and the names of GEP-33.
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::{FilePosition, LineOrigins, Source};
+use cpcap_edit::examples::ExampleEdits;
+use cpcap_edit::patch::Patch;
+use cpcap_host::Io;
+
 use super::LoadedInputs;
-use crate::base::finding::Edit;
-use crate::base::source::{FilePosition, LineOrigins, Source};
-use crate::edit::examples::ExampleEdits;
-use crate::edit::patch::Patch;
-use crate::host::Io;
-use crate::input::input_errors::lint_hint;
+use crate::input_errors::lint_hint;
 
 const FRAGMENT: &str = "a fragment as a CloudProfile";
 const DRAFT: &str = "the draft names of GEP-33 as `machineCapabilities` and `capabilityFlavors`";

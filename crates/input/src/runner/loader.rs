@@ -4,36 +4,37 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use cpcap_analysis::embedded::synchronized::add_synchronized_entries;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::probes::probe_inputs;
+use cpcap_base::config::Settings;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_host::paths::{identify_path, matches_patterns, normalize_path};
+use cpcap_host::{CliError, CliResult, Io, memory};
+
 use super::arguments::{review_named_files, skip_templates};
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::unapplied::{describe_context_patches, describe_unapplied_patches};
 use super::unlisted_input::separate_unlisted;
 use super::{InputRequest, LoadedInputs, require_one_landscape};
-use crate::analysis::embedded::synchronized::add_synchronized_entries;
-use crate::analysis::landscape::InputFile;
-use crate::analysis::probes::probe_inputs;
-use crate::base::config::Settings;
-use crate::base::model::time::Time;
-use crate::base::source::{FileId, Sources};
-use crate::host::paths::{identify_path, matches_patterns, normalize_path};
-use crate::host::{CliError, CliResult, Io, memory};
-use crate::input::baseline::configured_path;
-use crate::input::flags::STDIN;
-use crate::input::inputs::{STANDARD_INPUT, UnreadablePath};
-use crate::input::landscapes::{
+use crate::baseline::configured_path;
+use crate::flags::STDIN;
+use crate::inputs::{STANDARD_INPUT, UnreadablePath};
+use crate::landscapes::{
     JobFilter, LandscapeManifests, LandscapePart, load_parts, move_gaps_to_mistakes,
     open_listed_tree,
 };
-use crate::input::profile_selection::ProfileSelection;
-use crate::input::reader::InputReader;
-use crate::input::repository::FileTree;
-use crate::input::runner::catalogs::{CatalogFile, list_catalogs, load_catalogs};
-use crate::input::runner::examples::convert_examples;
-use crate::input::settings;
+use crate::profile_selection::ProfileSelection;
+use crate::reader::InputReader;
+use crate::repository::FileTree;
+use crate::runner::catalogs::{CatalogFile, list_catalogs, load_catalogs};
+use crate::runner::examples::convert_examples;
+use crate::settings;
 
 /// The manifests of two revisions, as `check` and `diff` find them.
 #[derive(Clone, Default)]
-pub(crate) struct RevisionManifests {
+pub struct RevisionManifests {
     pub sources: Sources,
     pub landscapes: Vec<LandscapeManifests>,
     /// The files of the `with` setting that are part of the revisions.
@@ -48,7 +49,7 @@ pub(crate) struct RevisionManifests {
 
 /// Loads the manifests, context, stored objects and settings of each landscape.
 #[derive(Clone)]
-pub(crate) struct Loader<'a> {
+pub struct Loader<'a> {
     pub(super) request: InputRequest<'a>,
     pub reader: InputReader<'a>,
     /// The positional paths and the paths of `--with`, without the exports among them.
@@ -59,7 +60,7 @@ pub(crate) struct Loader<'a> {
 
 impl<'a> Loader<'a> {
     /// Reads the configuration file.
-    pub(crate) fn new(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Self> {
+    pub fn new(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Self> {
         let mut reader = InputReader::new(request.options, request.with, io)?;
         if let Some(config) = reader.config()
             && request.rules.is_some_and(|rules| rules.baseline.is_none())
@@ -104,7 +105,7 @@ impl<'a> Loader<'a> {
 
     /// Returns a loader that reads the input again, as with `--render`. There is none if this one
     /// renders already, or if a pipe has been consumed.
-    pub(crate) fn discovering(&self, io: &Io<'_>) -> Option<Self> {
+    pub fn discovering(&self, io: &Io<'_>) -> Option<Self> {
         let request = &self.request;
         let arguments = [request.paths, request.with, request.old, request.profiles];
         let has_pipe = request.names_stdin()
@@ -116,7 +117,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Loads a folder for the language server, which reports each error and carries on.
-    pub(crate) fn load_folder(&self, io: &mut Io<'_>) -> LoadedInputs<'a> {
+    pub fn load_folder(&self, io: &mut Io<'_>) -> LoadedInputs<'a> {
         let paths = (&self.paths[..], &self.with[..]);
         let mut loaded =
             self.read_files(paths, ProfileSelection::default(), Sources::default(), io);
@@ -137,7 +138,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Renders the listed sources for the language server. Only the rendered manifests are primary.
-    pub(crate) fn load_listed(
+    pub fn load_listed(
         &self,
         is_wanted: &dyn Fn(&str) -> bool,
         io: &mut Io<'_>,
@@ -162,7 +163,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Whether all landscapes read an absolute path: the settings, the baseline, context or an export.
-    pub(crate) fn is_shared_input(&self, path: &Path, io: &Io<'_>) -> bool {
+    pub fn is_shared_input(&self, path: &Path, io: &Io<'_>) -> bool {
         let config = self.reader.config();
         let mut shared =
             [self.reader.configured_context_paths(&io.cwd), self.with.clone()].concat();
@@ -173,7 +174,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Loads two revisions. The newer one is primary.
-    pub(crate) fn load_revisions(
+    pub fn load_revisions(
         &self,
         mut revisions: RevisionManifests,
         io: &mut Io<'_>,
@@ -231,12 +232,12 @@ impl<'a> Loader<'a> {
     }
 
     /// Returns a client for the cluster that `--live` reads.
-    pub(crate) fn create_dry_run_client(&self, io: &Io<'_>) -> DryRunClient {
+    pub fn create_dry_run_client(&self, io: &Io<'_>) -> DryRunClient {
         DryRunClient::new(&self.request.options.stored, io)
     }
 
     /// Fails if the largest manifest of a work tree cannot be read into memory.
-    pub(crate) fn ensure_memory_for(&self, tree: &FileTree) -> CliResult<()> {
+    pub fn ensure_memory_for(&self, tree: &FileTree) -> CliResult<()> {
         let sizes =
             tree.manifests_in("").into_iter().map(|path| tree.root.join(path)).filter_map(|path| {
                 let size = path.metadata().ok()?.len();

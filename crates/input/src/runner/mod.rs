@@ -21,33 +21,34 @@ use std::collections::{HashMap, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::analysis::probes::list_renderer_inputs;
-use crate::base::config::Settings;
-use crate::base::config::baseline::is_baseline;
-use crate::base::model::object::ObjectKind;
-use crate::base::progress::Step;
-use crate::base::source::{FileId, GapEffect, Sources};
-use crate::host::{CliError, CliResult, Exit, Io, memory};
-use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
-use crate::input::inputs::{UnreadablePath, filter_stored};
-use crate::input::landscapes::{LandscapeManifests, object_identities};
-use crate::input::profile_selection::ProfileSelection;
-use crate::input::reader::InputReader;
-use crate::input::settings::args::{GateArgs, SettingsArgs};
-use crate::input::values::TimeArg;
-use crate::input::{baseline, input_errors, settings};
+use cpcap_analysis::landscape::shoot_counts::ShootCounts;
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_analysis::probes::list_renderer_inputs;
+use cpcap_base::config::Settings;
+use cpcap_base::config::baseline::is_baseline;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::progress::Step;
+use cpcap_base::source::{FileId, GapEffect, Sources};
+use cpcap_host::{CliError, CliResult, Exit, Io, memory};
 
-pub(crate) use catalogs::list_catalog_types;
-pub(crate) use loader::{Loader, RevisionManifests};
-pub(crate) use revisions::ComparedPaths;
-pub(crate) use sections::{for_each_landscape, require_one_landscape};
-pub(crate) use unapplied::describe_failed_build;
+use crate::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
+use crate::inputs::{UnreadablePath, filter_stored};
+use crate::landscapes::{LandscapeManifests, object_identities};
+use crate::profile_selection::ProfileSelection;
+use crate::reader::InputReader;
+use crate::settings::args::{GateArgs, SettingsArgs};
+use crate::values::TimeArg;
+use crate::{baseline, input_errors, settings};
+
+pub use catalogs::list_catalog_types;
+pub use loader::{Loader, RevisionManifests};
+pub use revisions::ComparedPaths;
+pub use sections::{for_each_landscape, require_one_landscape};
+pub use unapplied::describe_failed_build;
 
 /// What a command operates on. The stored objects of other kinds are only context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum CommandSubject {
+pub enum CommandSubject {
     /// The files, and no stored object.
     Manifests,
     /// Includes the stored profiles if the files have none, or if `--profile` names one.
@@ -58,7 +59,7 @@ pub(crate) enum CommandSubject {
 
 /// The files and settings that a command needs.
 #[derive(Clone, Copy)]
-pub(crate) struct InputRequest<'a> {
+pub struct InputRequest<'a> {
     pub options: &'a InputArgs,
     /// The positional paths. Defaults to the current directory.
     pub paths: &'a [PathBuf],
@@ -106,7 +107,7 @@ pub(crate) struct InputRequest<'a> {
 }
 
 impl<'a> InputRequest<'a> {
-    pub(crate) fn new(options: &'a InputArgs, paths: &'a [PathBuf]) -> Self {
+    pub fn new(options: &'a InputArgs, paths: &'a [PathBuf]) -> Self {
         Self {
             options,
             paths,
@@ -139,7 +140,7 @@ impl<'a> InputRequest<'a> {
     }
 
     /// Adds the settings of a command that reports findings.
-    pub(crate) fn with_rules(self, rules: &'a SettingsArgs) -> Self {
+    pub fn with_rules(self, rules: &'a SettingsArgs) -> Self {
         Self {
             with: &rules.context.with,
             gates: Some(&rules.gates),
@@ -153,7 +154,7 @@ impl<'a> InputRequest<'a> {
 
 /// The files and settings that were loaded for an [`InputRequest`].
 #[derive(Clone)]
-pub(crate) struct LoadedInputs<'a> {
+pub struct LoadedInputs<'a> {
     landscape: Option<String>,
     /// Gives access to the configuration file.
     pub reader: InputReader<'a>,
@@ -193,12 +194,12 @@ pub(crate) struct LoadedInputs<'a> {
 
 impl LoadedInputs<'_> {
     /// The name of the landscape that the files belong to, if one is configured.
-    pub(crate) fn landscape(&self) -> Option<&str> {
+    pub fn landscape(&self) -> Option<&str> {
         self.landscape.as_deref()
     }
 
     /// Whether the primary profiles are what several builds make of the one that the user has named.
-    pub(crate) fn has_variants_of_one_profile(&self) -> bool {
+    pub fn has_variants_of_one_profile(&self) -> bool {
         let is_profile = |input: &&InputFile| {
             let objects = object_identities(self.sources.get(input.file).text());
             objects.iter().any(|(kind, ..)| *kind == ObjectKind::CloudProfile)
@@ -302,22 +303,22 @@ impl LoadedInputs<'_> {
     }
 
     /// Whether the context includes an export that contains a profile.
-    pub(crate) fn has_stored_profile(&self) -> bool {
+    pub fn has_stored_profile(&self) -> bool {
         let files = parse_files(&self.sources, &filter_stored(&self.context, &self.sources));
         Landscape::new(&files).items.iter().any(|item| item.body.profile().is_some())
     }
 
-    pub(crate) fn has_stored_objects(&self) -> bool {
+    pub fn has_stored_objects(&self) -> bool {
         self.sources.deployment().exports.iter().any(|export| export.shoots + export.profiles > 0)
     }
 
     /// Returns the primary and context files, in that order.
-    pub(crate) fn current_files(&self) -> Vec<InputFile> {
+    pub fn current_files(&self) -> Vec<InputFile> {
         [&self.primary[..], &self.context[..]].concat()
     }
 
     /// Returns the primary, context and old files, in that order.
-    pub(crate) fn all(&self) -> Vec<InputFile> {
+    pub fn all(&self) -> Vec<InputFile> {
         [&self.primary[..], &self.context[..], &self.old[..]].concat()
     }
 
@@ -349,7 +350,7 @@ impl LoadedInputs<'_> {
 
 /// Loads the inputs and runs `command` on them. An unreadable file does not stop the command, but
 /// sets the exit code to 2.
-pub(crate) fn run(
+pub fn run(
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
     mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
@@ -362,7 +363,7 @@ pub(crate) fn run(
 }
 
 /// Fails if there are several landscapes, and the output has no sections.
-pub(crate) fn require_sections(
+pub fn require_sections(
     request: &InputRequest<'_>,
     landscapes: &[LoadedInputs<'_>],
 ) -> CliResult<()> {
@@ -403,7 +404,7 @@ fn require_named_stdin(request: &InputRequest<'_>) -> CliResult<()> {
 }
 
 /// Like [`run`], but passes all landscapes at once. There is at least one, and they share file IDs.
-pub(crate) fn run_all(
+pub fn run_all(
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
     command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,

@@ -1,12 +1,13 @@
 //! Reads the files that the command line names together with their landscapes.
 
+use cpcap_analysis::messages::suggestion::suggest_landscapes;
+use cpcap_analysis::probes::probe_inputs;
+use cpcap_host::{CliError, CliResult, Io};
+
 use super::arguments::{are_values_files, may_have_objects};
 use super::stored::find_unscoped_flag;
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::messages::suggestion::suggest_landscapes;
-use crate::analysis::probes::probe_inputs;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::landscapes::{
+use crate::landscapes::{
     LandscapeManifests, NamedFiles, NamedSelection, PathRole, load_named_files,
 };
 

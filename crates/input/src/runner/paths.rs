@@ -6,23 +6,24 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_base::source::Sources;
+use cpcap_host::paths::identify_path;
+use cpcap_host::{CliResult, Io};
+
 use super::loader::contains_cwd;
 use super::named_files::add_own_landscapes;
 use super::unapplied::find_patch;
 use super::unread::mark_chart_templates;
 use super::{LoadedInputs, Loader};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::source::Sources;
-use crate::host::paths::identify_path;
-use crate::host::{CliResult, Io};
-use crate::input::inputs::search_directories;
-use crate::input::landscapes::{
+use crate::inputs::search_directories;
+use crate::landscapes::{
     LandscapeManifests, LandscapeQuery, LandscapeSelection, PathRole, object_identities,
     select_landscapes,
 };
-use crate::input::patches::find_kustomization;
-use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
+use crate::patches::find_kustomization;
+use crate::profile_selection::{ProfileSelection, split_paths_and_names};
 
 impl<'a> Loader<'a> {
     /// Returns at least one landscape.
@@ -63,10 +64,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Renders the whole configured landscapes that the request refers to, if any.
-    pub(crate) fn read_landscapes(
-        &self,
-        io: &mut Io<'_>,
-    ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
+    pub fn read_landscapes(&self, io: &mut Io<'_>) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
         let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
         let mut paths = self.paths.clone();
         let mut with = self.with.clone();

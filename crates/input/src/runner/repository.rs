@@ -6,27 +6,28 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
+use cpcap_analysis::probes::probe_inputs;
+use cpcap_base::coverage::UNLISTED_MANIFEST;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_host::paths::{find_checkout_root, identify_path};
+use cpcap_host::{CliError, CliResult, Io};
+
 use super::arguments::may_have_objects;
 use super::named_files::add_own_landscapes;
 use super::unapplied::find_patch;
 use super::{LoadedInputs, Loader};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
-use crate::analysis::probes::probe_inputs;
-use crate::base::coverage::UNLISTED_MANIFEST;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Source, Sources};
-use crate::host::paths::{find_checkout_root, identify_path};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::flags::InputArgs;
-use crate::input::inputs::{UnreadableKind, has_manifest_extension};
-use crate::input::landscapes::{
+use crate::flags::InputArgs;
+use crate::inputs::{UnreadableKind, has_manifest_extension};
+use crate::landscapes::{
     LandscapeManifests, LandscapeQuery, LandscapeSelection, PathRole, RenderOptions, SourceError,
     describe_compared_base, has_hidden_input, is_below, kinds_in, list_missing_profiles,
     object_identities, parse_documents, select_landscapes,
 };
-use crate::input::reader::InputReader;
-use crate::input::repository::FileTree;
+use crate::reader::InputReader;
+use crate::repository::FileTree;
 
 /// The absolute paths of the arguments, or of the context, with globs expanded.
 #[derive(Default)]

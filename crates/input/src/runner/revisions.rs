@@ -4,22 +4,23 @@ use std::collections::HashSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::{Source, Sources};
+use cpcap_host::paths::{identify_path, normalize_path};
+use cpcap_host::{CliError, CliResult, Io};
+
 use super::arguments::may_have_objects;
 use super::named_files::add_own_landscapes;
 use super::unapplied::find_patch;
 use super::{LoadedInputs, Loader, RevisionManifests};
-use crate::analysis::landscape::InputFile;
-use crate::base::source::{Source, Sources};
-use crate::host::paths::{identify_path, normalize_path};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs::UnreadablePath;
-use crate::input::landscapes::{
+use crate::inputs::UnreadablePath;
+use crate::landscapes::{
     LandscapeManifests, LandscapeQuery, PathRole, is_partial_object, parse_documents,
     select_landscapes,
 };
 
 /// The two sides of `diff`, with the context.
-pub(crate) struct ComparedPaths {
+pub struct ComparedPaths {
     pub revisions: RevisionManifests,
     /// Whether a side has been replaced with the output of a renderer.
     pub is_rendered: bool,
@@ -56,7 +57,7 @@ impl<'a> Loader<'a> {
     }
 
     /// Reads and renders both sides. Unless each of them is then complete, both stay as they are written.
-    pub(crate) fn read_compared_paths(
+    pub fn read_compared_paths(
         &self,
         old_paths: &[PathBuf],
         new_paths: &[PathBuf],

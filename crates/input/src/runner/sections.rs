@@ -1,11 +1,12 @@
 //! Runs a command once for each landscape.
 
+use cpcap_base::progress::Step;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+
 use super::LoadedInputs;
-use crate::base::progress::Step;
-use crate::host::{CliError, CliResult, Exit, Io};
 
 /// Fails if there are several landscapes, because `subject` applies to only one.
-pub(crate) fn require_one_landscape<'n>(
+pub fn require_one_landscape<'n>(
     names: impl Iterator<Item = Option<&'n str>>,
     subject: &str,
 ) -> CliResult<()> {
@@ -21,7 +22,7 @@ pub(crate) fn require_one_landscape<'n>(
 }
 
 /// Runs `command` under a heading for each landscape, and returns the highest exit code.
-pub(crate) fn for_each_landscape(
+pub fn for_each_landscape(
     landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
     command: &mut dyn FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,

@@ -3,21 +3,21 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::kustomize::{
+    KUSTOMIZATION_FILE_NAMES, is_kustomization, listed_patches, normalize_path,
+};
+use cpcap_analysis::messages::suggestion::suggest_landscapes;
+use cpcap_base::config::file::NAME;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::yaml;
+use cpcap_host::paths::identify_path;
+use cpcap_host::{CliError, Io};
 use serde_json::Value;
 
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::{
-    KUSTOMIZATION_FILE_NAMES, is_kustomization, listed_patches, normalize_path,
-};
-use crate::analysis::messages::suggestion::suggest_landscapes;
-use crate::base::config::file::NAME;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{Source, Sources};
-use crate::base::yaml;
-use crate::host::paths::identify_path;
-use crate::host::{CliError, Io};
-use crate::input::landscapes::{
+use crate::landscapes::{
     contains_gardener_objects, has_unreachable_base, list_missing_profiles, list_possible_users,
     parse_documents,
 };
@@ -40,7 +40,7 @@ pub(super) fn describe_unapplied_patches(
 }
 
 /// Describes why the patches that a command has found could not be built.
-pub(crate) fn describe_failed_build(error: &CliError) -> String {
+pub fn describe_failed_build(error: &CliError) -> String {
     format!("the Kustomize patches were not applied: {error}")
 }
 

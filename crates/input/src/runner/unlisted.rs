@@ -4,10 +4,11 @@
 use std::collections::HashSet;
 use std::path::PathBuf;
 
+use cpcap_base::coverage::Unlisted;
+use cpcap_host::Io;
+
 use super::{LoadedInputs, Loader};
-use crate::base::coverage::Unlisted;
-use crate::host::Io;
-use crate::input::landscapes::UnlistedFile;
+use crate::landscapes::UnlistedFile;
 
 impl<'a> Loader<'a> {
     /// Whether the command has to account for every file below its paths.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::LoadedInputs;
-use crate::input::reader::InputReader;
+use crate::reader::InputReader;
 
 /// Returns the unlisted manifests as an input of their own, so that a draft or a copy is no duplicate
 /// in any landscape. The landscapes supply their profiles.

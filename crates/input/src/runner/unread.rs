@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use cpcap_base::source::Source;
+use cpcap_host::Io;
+use cpcap_host::unread_stdin::has_unread_input;
+use cpcap_linter::rules::yaml::unrendered_template::CHART_HELP;
+
 use super::{InputRequest, LoadedInputs};
-use crate::base::source::Source;
-use crate::host::Io;
-use crate::host::unread_stdin::has_unread_input;
-use crate::input::landscapes::{CHART_FILE, contains_gardener_objects};
-use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
+use crate::landscapes::{CHART_FILE, contains_gardener_objects};
 
 /// Marks the files that are templates of a chart, so that findings advise its rendering.
 pub(super) fn mark_chart_templates(loaded: &mut LoadedInputs<'_>) {

@@ -3,15 +3,15 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use cpcap_base::finding::Severity;
+use cpcap_base::release::GardenerRelease;
 
-use crate::base::finding::Severity;
-use crate::base::release::GardenerRelease;
-use crate::input::flags::{ContextArgs, ProviderArgs};
-use crate::input::values;
+use crate::flags::{ContextArgs, ProviderArgs};
+use crate::values;
 
 /// The settings of commands that report findings.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct SettingsArgs {
+pub struct SettingsArgs {
     /// Minimum severity that fails the run.
     ///
     /// [default: error]
@@ -63,7 +63,7 @@ pub(crate) struct SettingsArgs {
 
 /// The feature gates of the API server.
 #[derive(Clone, Debug, Default, Args)]
-pub(crate) struct GateArgs {
+pub struct GateArgs {
     /// Set an API server feature gate.
     ///
     /// Takes a comma-separated list. Can be repeated.
@@ -75,7 +75,7 @@ pub(crate) struct GateArgs {
 
 /// The Gardener release of the landscape.
 #[derive(Clone, Copy, Debug, Default, Args)]
-pub(crate) struct ReleaseArgs {
+pub struct ReleaseArgs {
     /// Gardener version to validate against.
     ///
     /// Determines the API fields, validation, default feature gates and supported Kubernetes
@@ -91,7 +91,7 @@ impl From<ReleaseArgs> for GateArgs {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum SeverityArg {
+pub enum SeverityArg {
     /// Errors.
     Error,
     /// Errors and warnings.

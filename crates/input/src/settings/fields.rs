@@ -1,9 +1,10 @@
 //! Collects the evidence for fields that cpcap does not know.
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::Sources;
+use cpcap_gardener::unknown_fields::scan_text;
+
 use super::LoadedConfig;
-use crate::analysis::landscape::InputFile;
-use crate::base::source::Sources;
-use crate::gardener::unknown_fields::scan_text;
 
 /// Records the declared fields of a landscape and its old revision in `sources`. If there is an
 /// `old` revision, the `context` belongs to it too.

@@ -1,38 +1,38 @@
 //! Loads the nearest configuration file and combines it with the flags, which take precedence.
 
-pub(crate) mod args;
+pub mod args;
 pub(crate) mod fields;
 mod paths;
-pub(crate) mod server;
+pub mod server;
 
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use ignore::gitignore::{Gitignore, GitignoreBuilder};
-
-use crate::analysis::landscape::{self, InputFile};
-use crate::base::config::file::{
+use cpcap_analysis::landscape::{self, InputFile};
+use cpcap_base::config::file::{
     self, ConfigProblem, Configuration, NAME, RuleChoice, ValueParsers,
 };
-use crate::base::config::{ProviderRules, RuleSelection, SelectionLayer};
-use crate::base::finding::Severity;
-use crate::base::model::cursor::Spanned;
-use crate::base::source::{FileId, LineColumn, Place, Sources, Span};
-use crate::host::disk::reject_special_file;
-use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::flags::{ConfigFileArgs, ProviderArgs};
-use crate::input::repository::Confinement;
-use crate::input::settings::args::SettingsArgs;
-use crate::input::{inputs, values};
-use crate::linter::lint;
+use cpcap_base::config::{ProviderRules, RuleSelection, SelectionLayer};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::{FileId, LineColumn, Place, Sources, Span};
+use cpcap_host::disk::reject_special_file;
+use cpcap_host::paths::{matches_patterns, normalize_path, resolve_argument};
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_linter::lint;
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+
+use crate::flags::{ConfigFileArgs, ProviderArgs};
+use crate::repository::Confinement;
+use crate::settings::args::SettingsArgs;
+use crate::{inputs, values};
 
 /// The maximum size of a configuration file.
 const MAX_FILE_SIZE: u64 = 1 << 20;
 
 /// A parsed configuration file.
 #[derive(Clone, Debug)]
-pub(crate) struct LoadedConfig {
+pub struct LoadedConfig {
     /// The base directory for the paths in the file.
     pub dir: PathBuf,
     pub file: Configuration,
@@ -42,12 +42,12 @@ pub(crate) struct LoadedConfig {
 }
 
 impl LoadedConfig {
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         self.sources.get(self.id).name()
     }
 
     /// Returns the line and column at which `span` starts.
-    pub(crate) fn position(&self, span: Span) -> LineColumn {
+    pub fn position(&self, span: Span) -> LineColumn {
         self.sources.get(self.id).position(span.start)
     }
 
@@ -56,7 +56,7 @@ impl LoadedConfig {
         self.sources.get(self.id).place_of(span.start)
     }
 
-    pub(crate) fn text(&self) -> &str {
+    pub fn text(&self) -> &str {
         self.sources.get(self.id).text()
     }
 
@@ -67,10 +67,7 @@ impl LoadedConfig {
 }
 
 /// Finds and parses the configuration file. Prints a source excerpt to stderr for each problem.
-pub(crate) fn load_config(
-    args: &ConfigFileArgs,
-    io: &mut Io<'_>,
-) -> CliResult<Option<LoadedConfig>> {
+pub fn load_config(args: &ConfigFileArgs, io: &mut Io<'_>) -> CliResult<Option<LoadedConfig>> {
     let path = match &args.config {
         _ if args.no_config => return Ok(None),
         Some(path) => resolve_argument(&io.cwd, path),
@@ -122,7 +119,7 @@ fn warn_if_misnamed(io: &mut Io<'_>) {
 }
 
 /// Parses and validates a configuration file. Returns no configuration if the YAML is invalid.
-pub(crate) fn validate_config(
+pub fn validate_config(
     input: InputFile,
     sources: &Sources,
 ) -> (Option<Configuration>, Vec<ConfigProblem>) {
@@ -178,18 +175,18 @@ fn parse_or_report(
 }
 
 /// Returns the provider validation to apply.
-pub(crate) fn provider_rules(args: &ProviderArgs, config: Option<&LoadedConfig>) -> ProviderRules {
+pub fn provider_rules(args: &ProviderArgs, config: Option<&LoadedConfig>) -> ProviderRules {
     let configured = || config?.file.provider_rules.as_ref().map(|rules| rules.value.clone());
     args.rules().or_else(configured).unwrap_or_default()
 }
 
-pub(crate) fn failing_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
+pub fn failing_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
     let configured = || config?.file.deny.map(|deny| deny.value);
     args.deny.map(Severity::from).or_else(configured).unwrap_or(Severity::Error)
 }
 
 /// Returns the minimum severity to show. Findings that fail the run are always shown.
-pub(crate) fn minimum_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
+pub fn minimum_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
     let configured = || config?.file.level.map(|level| level.value);
     args.level
         .map(Severity::from)
@@ -205,7 +202,7 @@ pub(crate) fn exclude_patterns(config: Option<&LoadedConfig>) -> Gitignore {
 }
 
 /// Records which of `inputs` match `check.create-only`.
-pub(crate) fn mark_create_only(
+pub fn mark_create_only(
     config: Option<&LoadedConfig>,
     inputs: &[InputFile],
     sources: &mut Sources,
@@ -224,7 +221,7 @@ pub(crate) fn mark_create_only(
 }
 
 /// Builds the rule selection from the configuration file, its overrides and the flags.
-pub(crate) fn build_rule_selection(
+pub fn build_rule_selection(
     args: &SettingsArgs,
     config: Option<&LoadedConfig>,
     inputs: &[InputFile],
@@ -274,7 +271,7 @@ fn compile_patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
 }
 
 /// Returns `to` relative to the directory `from`.
-pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
+pub fn relative_path(from: &Path, to: &Path) -> PathBuf {
     let to = normalize_path(to);
     let shared = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
     // If the paths share only the root, the absolute path is easier to read.

@@ -3,14 +3,15 @@
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
+use cpcap_base::model::cursor::Spanned;
+use cpcap_host::disk::reject_special_file;
+use cpcap_host::paths::{find_checkout_root, identify_path, normalize_path};
+use cpcap_host::{CliError, CliResult, Io};
+
 use super::LoadedConfig;
-use crate::base::model::cursor::Spanned;
-use crate::host::disk::reject_special_file;
-use crate::host::paths::{find_checkout_root, identify_path, normalize_path};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::flags::InputArgs;
-use crate::input::inputs;
-use crate::input::repository::Confinement;
+use crate::flags::InputArgs;
+use crate::inputs;
+use crate::repository::Confinement;
 
 impl LoadedConfig {
     /// Fails if `with` or `stored` names a path outside the repository, unless a flag takes the

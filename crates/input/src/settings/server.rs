@@ -1,13 +1,14 @@
 //! Determines the Gardener release and the feature gates of a landscape.
 
+use cpcap_analysis::garden::{GardenGate, INFO_NAME, read_garden_gates, read_published_version};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::{GATES, Gates, gate_names, known_gate};
+use cpcap_base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
+use cpcap_base::source::Sources;
+use cpcap_host::{CliError, CliResult};
+
 use super::LoadedConfig;
 use super::args::GateArgs;
-use crate::analysis::garden::{GardenGate, INFO_NAME, read_garden_gates, read_published_version};
-use crate::analysis::landscape::InputFile;
-use crate::base::config::{GATES, Gates, gate_names, known_gate};
-use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
-use crate::base::source::Sources;
-use crate::host::{CliError, CliResult};
 
 /// Returns the release that the flags or the configuration file select, if they do.
 pub(crate) fn chosen_release(
@@ -19,14 +20,14 @@ pub(crate) fn chosen_release(
 }
 
 /// Returns the release that the flags or the configuration file select.
-pub(crate) fn selected_release(args: &GateArgs, config: Option<&LoadedConfig>) -> GardenerRelease {
+pub fn selected_release(args: &GateArgs, config: Option<&LoadedConfig>) -> GardenerRelease {
     chosen_release(args, config).unwrap_or(GardenerRelease::ASSUMED)
 }
 
 /// Records the release and the Shoot gates in `sources`. Returns the other gates and any warnings.
 ///
 /// Flags override the configuration file, which overrides a Garden or `gardener-info` in `inputs`.
-pub(crate) fn configure_server(
+pub fn configure_server(
     args: &GateArgs,
     config: Option<&LoadedConfig>,
     inputs: &[InputFile],

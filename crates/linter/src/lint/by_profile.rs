@@ -1,13 +1,13 @@
 //! Provides each object with the effective profiles that it is linted against.
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
-use crate::base::config::Preview;
-use crate::base::model::object::ObjectKind;
-use crate::base::progress::Step;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::StoredObjects;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
+use cpcap_base::config::Preview;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::progress::Step;
 
 /// Returns the results of `lint` in the order of `items`. The Shoots of each NamespacedCloudProfile are
 /// linted together, and all other objects with the CloudProfiles in `unmerged`.

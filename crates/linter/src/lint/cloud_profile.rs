@@ -2,21 +2,20 @@
 
 use std::borrow::Cow;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_gardener::capability::{Vocabulary, worker};
+use cpcap_gardener::effective;
+use cpcap_gardener::matching::{Matcher, Projects};
+use cpcap_gardener::merge::DroppedVersions;
+
 use super::decisions::Purpose;
 use super::{LintContext, drop_follow_up_errors, projects, provider};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::{Vocabulary, worker};
-use crate::gardener::effective;
-use crate::gardener::matching::{Matcher, Projects};
-use crate::gardener::merge::DroppedVersions;
-use crate::linter::lint::unreadable::UnreadableParts;
-use crate::linter::rules::{
-    self, ProfileView, RuleCheck, StoredProfile, ValidatedPart, WebhookMutation,
-};
+use crate::lint::unreadable::UnreadableParts;
+use crate::rules::{self, ProfileView, RuleCheck, StoredProfile, ValidatedPart, WebhookMutation};
 
 pub(super) fn lint_cloud_profile<'a>(
     item: &'a DecodedObject<'a>,

@@ -2,24 +2,25 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use super::namespaced::ChildAdmissionStep;
-use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
-use crate::analysis::resolution::parents::{DefaultedChild, as_namespaced};
-use crate::analysis::uses::in_use::{
+use cpcap_analysis::landscape::pairing::{ObjectId, StoredObjects};
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::resolution::ambiguity::ProfileAmbiguities;
+use cpcap_analysis::resolution::parents::{DefaultedChild, as_namespaced};
+use cpcap_analysis::uses::in_use::{
     UsageConflict, depends_on_shoots, may_conflict, unavailable_version_conflicts,
 };
-use crate::analysis::uses::required_fields::is_fully_readable;
-use crate::analysis::uses::{ProfileUses, unchecked};
-use crate::analysis::{Snapshot, Uncertainty, messages};
-use crate::base::config::Settings;
-use crate::base::finding::{Finding, Stage};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::release::Behavior;
-use crate::linter::lint::{UnreadableUser, describe_uncertainty};
-use crate::linter::rules::change::made_unavailable;
-use crate::linter::rules::{self, ReferencesView, RuleCheck};
+use cpcap_analysis::uses::required_fields::is_fully_readable;
+use cpcap_analysis::uses::{ProfileUses, unchecked};
+use cpcap_analysis::{Snapshot, Uncertainty, messages};
+use cpcap_base::config::Settings;
+use cpcap_base::finding::{Finding, Stage};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::release::Behavior;
+
+use super::namespaced::ChildAdmissionStep;
+use crate::lint::{UnreadableUser, describe_uncertainty};
+use crate::rules::change::made_unavailable;
+use crate::rules::{self, ReferencesView, RuleCheck};
 
 /// The conflicts of all updated profiles.
 #[derive(Default)]

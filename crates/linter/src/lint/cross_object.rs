@@ -1,15 +1,16 @@
 //! Checks that involve several objects: duplicates, ambiguous updates and unreadable users.
 
-use crate::analysis::landscape::Landscape;
-use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::messages;
-use crate::analysis::uses::required_fields::{self, RequiredFields};
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::finding::Finding;
-use crate::base::source::FileId;
-use crate::base::yaml::YamlDocument;
-use crate::linter::lint::UnreadableUser;
-use crate::linter::rules::{self, RuleCheck};
+use cpcap_analysis::landscape::Landscape;
+use cpcap_analysis::landscape::pairing::StoredObjects;
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::required_fields::{self, RequiredFields};
+use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::YamlDocument;
+
+use crate::lint::UnreadableUser;
+use crate::rules::{self, RuleCheck};
 
 /// Reports objects that could update any of several stored objects.
 pub(super) fn report_ambiguous_updates(

@@ -6,12 +6,13 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
-use crate::base::source::Place;
-use crate::linter::rules::provider::already_in_parent;
-use crate::linter::rules::shoot::{unknown_image_version, unknown_kubernetes_version};
-use crate::linter::rules::{Rule, RuleRole};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
+use cpcap_base::source::Place;
+
+use crate::rules::provider::already_in_parent;
+use crate::rules::shoot::{unknown_image_version, unknown_kubernetes_version};
+use crate::rules::{Rule, RuleRole};
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
@@ -27,7 +28,7 @@ fn can_reject(origin: Origin) -> bool {
 }
 
 /// Whether a rule describes a change, or says what could not be checked.
-pub(crate) fn describes_request(role: RuleRole) -> bool {
+pub fn describes_request(role: RuleRole) -> bool {
     matches!(
         role,
         RuleRole::Change | RuleRole::Dropped | RuleRole::Withdrawal | RuleRole::Unchecked
@@ -36,7 +37,7 @@ pub(crate) fn describes_request(role: RuleRole) -> bool {
 
 /// Which findings the caller of a validation reads.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     AllFindings,
     /// All errors, whether or not the API server reports them.
     Errors,
@@ -63,7 +64,7 @@ impl Purpose {
 
 /// How the simulation has decided about a manifest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Decision {
+pub enum Decision {
     /// It was validated as a new object.
     Create,
     /// It was validated as an update.
@@ -78,18 +79,18 @@ pub(crate) enum Decision {
 
 /// What a change does to an object.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ObjectDecision {
+pub struct ObjectDecision {
     pub simulated: Option<Decision>,
     /// Whether the change sends the object to the API server, now or when its deployer resumes.
     pub is_sent: bool,
     pub is_new_shoot: bool,
 }
 
-pub(crate) type DecisionLookup<'a> = &'a (dyn Fn(&DecodedObject<'_>) -> ObjectDecision + Sync);
+pub type DecisionLookup<'a> = &'a (dyn Fn(&DecodedObject<'_>) -> ObjectDecision + Sync);
 
 /// How a finding of the linter depends on the request that a change sends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Condition {
+pub enum Condition {
     /// The simulation has validated the actual request.
     Simulated,
     /// The profile lacks a version that the simulation has assumed the Shoot to run. The API server
@@ -159,7 +160,7 @@ impl ObjectDecision {
 /// The conditions of a run. Superseded findings stay in its outcome, because suppressions and
 /// follow-up errors refer to them. Each subject is kept so that its ID stays valid.
 #[derive(Default)]
-pub(crate) struct Conditions(HashMap<FindingKey, (Condition, Arc<Subject>)>);
+pub struct Conditions(HashMap<FindingKey, (Condition, Arc<Subject>)>);
 
 type FindingKey = (SubjectId, &'static str, Place);
 
@@ -176,7 +177,7 @@ impl Conditions {
         self.0.extend(other.0);
     }
 
-    pub(crate) fn get(&self, finding: &Finding) -> Option<Condition> {
+    pub fn get(&self, finding: &Finding) -> Option<Condition> {
         self.0.get(&identify(finding)).map(|(condition, _)| *condition)
     }
 }

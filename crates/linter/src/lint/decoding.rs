@@ -3,21 +3,22 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, Landscape, OtherDocument, OtherKind, ParsedFile};
-use crate::analysis::resolution::parents::ParentIndex;
-use crate::base::config::{Preview, Settings};
-use crate::base::finding::{Finding, Origin, Severity, Subject};
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Sources};
-use crate::base::yaml::YamlDocument;
-use crate::linter::rules::{self, ObjectView, RuleCheck};
+use cpcap_analysis::landscape::{DecodedObject, Landscape, OtherDocument, OtherKind, ParsedFile};
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::finding::{Finding, Origin, Severity, Subject};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_base::yaml::YamlDocument;
+
+use crate::rules::{self, ObjectView, RuleCheck};
 
 use super::document_rules::run_document_rules;
 use super::indentation::explain_indentation;
 use super::{SearchBudget, postprocess, relative_path};
 
 /// Checks the YAML syntax of files.
-pub(crate) fn find_syntax_errors<'f>(
+pub fn find_syntax_errors<'f>(
     sources: &Sources,
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
 ) -> Vec<Finding> {
@@ -32,9 +33,7 @@ pub(crate) fn find_syntax_errors<'f>(
 }
 
 /// Checks documents whose `apiVersion` or `kind` is not recognised.
-pub(crate) fn find_unknown_kinds<'f>(
-    files: impl Iterator<Item = &'f ParsedFile<'f>>,
-) -> Vec<Finding> {
+pub fn find_unknown_kinds<'f>(files: impl Iterator<Item = &'f ParsedFile<'f>>) -> Vec<Finding> {
     let mut findings = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
     let templates = find_broken_templates(files.iter().copied());
@@ -49,7 +48,7 @@ pub(crate) fn find_unknown_kinds<'f>(
 
 /// Checks only syntax and decoding, for commands other than `lint`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct DecodingCheck<'r, 'a> {
+pub struct DecodingCheck<'r, 'a> {
     /// The parsed files, without duplicates.
     pub files: &'r [&'a ParsedFile<'a>],
     /// The objects decoded from them.
@@ -63,7 +62,7 @@ pub(crate) struct DecodingCheck<'r, 'a> {
 impl<'a> DecodingCheck<'_, 'a> {
     /// The syntax and decoding errors in the files that `only` selects.
     #[must_use]
-    pub(crate) fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
+    pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
         let mut findings = Vec::new();
         for file in files() {

@@ -2,11 +2,12 @@
 
 use std::sync::{Arc, LazyLock};
 
-use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::{Finding, Subject};
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::yaml::hide_secret_values;
-use crate::linter::rules::{self, DocumentView, Rule, RuleCheck};
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::finding::{Finding, Subject};
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::yaml::hide_secret_values;
+use crate::rules::{self, DocumentView, Rule, RuleCheck};
 
 static DOCUMENT_RULES: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Document(_))));

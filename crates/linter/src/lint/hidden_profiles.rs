@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::IDENTITY_FIELDS;
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::linter::rules::namespaced::unknown_parent;
-use crate::linter::rules::shoot::unknown_profile;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::IDENTITY_FIELDS;
+use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_base::finding::{Finding, Origin, Severity};
+
+use crate::rules::namespaced::unknown_parent;
+use crate::rules::shoot::unknown_profile;
 
 /// Reports the `items` whose profile is, or may be, an unreadable document of the context. Unlike
 /// the input, the context gets no findings that would explain the skipped checks.
@@ -40,7 +41,7 @@ pub(super) fn report_unreadable_context<'a>(
 }
 
 /// Returns the warning that the profile or parent of `item` is not among the readable objects.
-pub(crate) fn report_hidden_profile(item: &DecodedObject<'_>) -> Finding {
+pub fn report_hidden_profile(item: &DecodedObject<'_>) -> Finding {
     let rule = if item.is_shoot() { unknown_profile::RULE.name } else { unknown_parent::RULE.name };
     let message = "the profile that this object refers to is not among the readable objects, so \
                    cpcap did not check the object against it";

@@ -4,13 +4,14 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, MissingInput, Origin, Severity, Subject};
-use crate::base::source::FileId;
-use crate::linter::rules::{self, Rule, RuleImplication};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, MissingInput, Origin, Severity, Subject};
+use cpcap_base::source::FileId;
+
+use crate::rules::{self, Rule, RuleImplication};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Implication {
+pub enum Implication {
     /// The API server or a webhook rejects the object.
     Rejected,
     /// The text is no manifest that kubectl sends as it is meant.
@@ -59,7 +60,7 @@ fn identify(finding: &Finding) -> FindingKey {
 
 /// What a lint run knew before it filtered its findings. The default knows of no accepted object.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Implications {
+pub struct Implications {
     /// Only those that the final finding does not show.
     recorded: HashMap<FindingKey, Implication>,
     /// Objects in different files can have equal subjects, and count as accepted only if all are.
@@ -108,7 +109,7 @@ impl Implications {
     }
 
     /// Adds the `findings` that only a run for the target release has, with that run's `target`.
-    pub(crate) fn add_upgrade(&mut self, findings: &[Finding], target: &Self) {
+    pub fn add_upgrade(&mut self, findings: &[Finding], target: &Self) {
         for finding in findings {
             let implication = match target.of(finding) {
                 Implication::Rejected | Implication::Broken => Implication::BlocksUpgrade,
@@ -129,13 +130,13 @@ impl Implications {
         }
     }
 
-    pub(crate) fn of(&self, finding: &Finding) -> Implication {
+    pub fn of(&self, finding: &Finding) -> Implication {
         let recorded = self.recorded.get(&identify(finding)).cloned();
         recorded.unwrap_or_else(|| Implication::new(finding, None))
     }
 
     /// Also takes into account the findings that a fix has uncovered since the run.
-    pub(crate) fn list_accepted(&self, findings: &[Finding]) -> HashSet<&Subject> {
+    pub fn list_accepted(&self, findings: &[Finding]) -> HashSet<&Subject> {
         let accepted = self.is_accepted.iter().filter(|(_, is_accepted)| **is_accepted);
         let mut accepted: HashSet<&Subject> = accepted.map(|(subject, _)| &**subject).collect();
         for finding in findings {
@@ -156,6 +157,6 @@ fn allows_acceptance(finding: &Finding, implication: &Implication) -> bool {
 }
 
 /// Whether a finding says that something was not checked.
-pub(crate) fn reports_gap(finding: &Finding) -> bool {
+pub fn reports_gap(finding: &Finding) -> bool {
     matches!(Implication::new(finding, None), Implication::Unchecked(_))
 }

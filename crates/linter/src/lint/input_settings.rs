@@ -2,22 +2,19 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_analysis::probes::markers::identify_object;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::config::RuleSelection;
+use cpcap_base::config::baseline::{Baseline, BaselineEntry};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileId, Place, Sources, Span};
+
 use super::inputs::parse_inputs;
-use crate::analysis::landscape::ParsedFile;
-use crate::analysis::probes::markers::identify_object;
-use crate::analysis::source_map::SourceMap;
-use crate::base::config::RuleSelection;
-use crate::base::config::baseline::{Baseline, BaselineEntry};
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Place, Sources, Span};
-use crate::linter::suppress::build_anchor;
+use crate::suppress::build_anchor;
 
 /// Records the origins of the findings that an override may apply to. Finding one can take a render.
-pub(crate) fn record_origin_files(
-    findings: &mut [Finding],
-    selection: &RuleSelection,
-    sources: &Sources,
-) {
+pub fn record_origin_files(findings: &mut [Finding], selection: &RuleSelection, sources: &Sources) {
     let map = SourceMap::new(sources);
     for finding in findings {
         if let Some(inputs) = sources.get(finding.place.file).rendered_from()

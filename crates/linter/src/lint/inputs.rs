@@ -3,22 +3,23 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::finding::{Edit, Finding, Origin, Repair, Severity};
+use cpcap_base::line_diff::{Hunk, list_hunks};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::secrets::{HIDDEN, SecretSpans, mask_cell, mask_key};
+use cpcap_base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
+use cpcap_base::source::{FileId, Source, Sources, Span};
+use cpcap_base::yaml;
+
 use super::document_rules::run_document_rules;
-use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::{Edit, Finding, Origin, Repair, Severity};
-use crate::base::line_diff::{Hunk, list_hunks};
-use crate::base::model::path::FieldPath;
-use crate::base::secrets::{HIDDEN, SecretSpans, mask_cell, mask_key};
-use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
-use crate::base::source::{FileId, Source, Sources, Span};
-use crate::base::yaml;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::yaml::{
+use crate::rules::FindingBuilder;
+use crate::rules::schema::wrong_type;
+use crate::rules::yaml::{
     changed_number, duplicate_key, late_merge_key, replaced_value, unchecked_input,
     unmatched_target, unread_key,
 };
-use crate::linter::suppress::anchor_findings;
+use crate::suppress::anchor_findings;
 
 /// Returns the positions of the renderings that produce any of the `files`. One that produces nothing counts too.
 fn select_renderings(files: &[&ParsedFile<'_>], sources: &Sources) -> BTreeSet<usize> {

@@ -2,21 +2,22 @@
 
 use std::sync::LazyLock;
 
+use cpcap_analysis::landscape::rejected_fields::RejectedFields;
+use cpcap_analysis::landscape::unreadable_fields::ALL_UNREADABLE;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec, duplicate_keys};
+use cpcap_analysis::resolution::extension::{self};
+use cpcap_base::config::Settings;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Origin};
+
 use super::cloud_profile::lint_cloud_profile;
 use super::decisions::Purpose;
 use super::{
     FleetContext, LintContext, decoding, drop_follow_up_errors, namespaced, relative_path, shoot,
     stages,
 };
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::landscape::unreadable_fields::ALL_UNREADABLE;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec, duplicate_keys};
-use crate::analysis::resolution::extension::{self};
-use crate::base::config::Settings;
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin};
-use crate::linter::lint::unreadable::UnreadableParts;
-use crate::linter::rules::{self, ObjectView, ProfileUsageView, Rule, RuleCheck, StoredProfile};
+use crate::lint::unreadable::UnreadableParts;
+use crate::rules::{self, ObjectView, ProfileUsageView, Rule, RuleCheck, StoredProfile};
 
 /// The rules that apply to every kind, selected once rather than for each object.
 static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {

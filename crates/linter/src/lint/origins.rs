@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use cpcap_analysis::messages::join_truncated;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::{Finding, FindingCause};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{Embedding, FileId, Place, Sources};
+
 use super::LintOutcome;
 use super::outcome::{LandscapeFindings, identify_finding};
-use crate::analysis::messages::join_truncated;
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::{Finding, FindingCause};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{Embedding, FileId, Place, Sources};
 
 struct Moved {
     finding: Finding,
@@ -20,7 +21,7 @@ struct Moved {
 type Reach = HashMap<(&'static str, Place), BTreeSet<usize>>;
 
 /// Moves each finding to its origin. Marks the inputs whose other lines must not be quoted.
-pub(crate) fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) {
+pub fn move_to_origins(outcome: &mut LintOutcome, sources: &mut Sources) {
     let is_plain = outcome.files.iter().all(|file| sources.get(*file).rendered_from().is_none());
     if is_plain && outcome.landscapes.is_empty() {
         return;

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::pairing::AmbiguousPairing;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Place};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::pairing::AmbiguousPairing;
-use crate::base::finding::{Finding, Severity};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place};
-use crate::linter::lint::{Implications, LintVerdicts};
+use crate::lint::{Implications, LintVerdicts};
 
 /// The findings and statistics of a lint run.
 #[derive(Clone, Debug, Default)]
@@ -33,7 +33,8 @@ pub struct LintOutcome {
     pub unread_users: Vec<UnreadableUser>,
     /// The verdict for each object, if `Settings::answers` is set.
     pub answers: LintVerdicts,
-    pub(crate) implications: Implications,
+    #[doc(hidden)]
+    pub implications: Implications,
     /// Empty unless the results of several landscapes are merged.
     pub(crate) landscapes: Vec<LandscapeFindings>,
 }
@@ -54,8 +55,15 @@ pub(super) fn identify_finding(finding: &Finding) -> FindingIdentity {
 }
 
 impl LintOutcome {
+    /// Returns an outcome that has only findings, and has counted nothing.
+    #[doc(hidden)]
+    pub fn with_findings(findings: Vec<Finding>) -> Self {
+        Self { findings, ..Self::default() }
+    }
+
     /// Combines the results of landscapes, each with its name.
-    pub(crate) fn combine(mut outcomes: Vec<(Option<&str>, Self)>) -> Self {
+    #[doc(hidden)]
+    pub fn combine(mut outcomes: Vec<(Option<&str>, Self)>) -> Self {
         let mut landscapes = Vec::new();
         for (name, outcome) in outcomes.iter().filter(|_| outcomes.len() > 1) {
             landscapes.extend(name.map(|name| LandscapeFindings {
@@ -71,7 +79,8 @@ impl LintOutcome {
     }
 
     /// Adds the result of another landscape. A finding in a shared file is kept once.
-    pub(crate) fn merge(&mut self, other: Self) {
+    #[doc(hidden)]
+    pub fn merge(&mut self, other: Self) {
         self.findings.extend(other.findings);
         self.files.extend(other.files);
         self.crowded.extend(other.crowded);
@@ -98,7 +107,8 @@ impl LintOutcome {
     }
 
     /// Updates the summary after files or findings were added or removed.
-    pub(crate) fn recount(&mut self) {
+    #[doc(hidden)]
+    pub fn recount(&mut self) {
         let summary = &mut self.summary;
         [summary.errors, summary.warnings, summary.notes] = Severity::ALL.map(|severity| {
             self.findings.iter().filter(|finding| finding.severity == severity).count()
@@ -108,7 +118,8 @@ impl LintOutcome {
     }
 
     /// The errors of a document.
-    pub(crate) fn errors_in_document(&self, file: FileId, document: usize) -> Vec<Finding> {
+    #[doc(hidden)]
+    pub fn errors_in_document(&self, file: FileId, document: usize) -> Vec<Finding> {
         let errors = self.findings.iter().filter(|finding| {
             finding.severity == Severity::Error
                 && finding.place.file == file
@@ -173,12 +184,14 @@ pub struct Summary {
 
 impl Summary {
     /// Whether the input has no document of a kind that is validated.
-    pub(crate) fn validated_nothing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn validated_nothing(&self) -> bool {
         self.skipped == self.documents
     }
 
     /// Whether any document could be read as an object of a kind that is validated.
-    pub(crate) fn has_objects(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_objects(&self) -> bool {
         self.skipped + self.unreadable < self.documents
     }
 }
@@ -204,7 +217,7 @@ pub struct Fixable {
 
 impl Fixable {
     /// Counts the available fixes.
-    pub(crate) fn from_findings<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
+    pub fn from_findings<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
         let mut counts = Self::default();
         for fix in findings.into_iter().filter_map(|finding| finding.fix.as_ref()) {
             if fix.safe {

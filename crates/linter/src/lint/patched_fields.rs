@@ -2,10 +2,10 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, Path};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, Path};
 
 /// The unrendered Shoot patches in the input, by the name of their target.
 pub(super) struct ShootPatches<'a>(HashMap<&'a str, Vec<&'a DecodedObject<'a>>>);

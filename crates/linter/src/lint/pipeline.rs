@@ -2,6 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::Landscape;
+use cpcap_analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::Finding;
+
 use super::causes::{
     Relint, Unfiltered, drop_fixes_of_consequences, link_by_rule_pairs, link_consequences,
 };
@@ -12,12 +19,6 @@ use super::inputs::report_input_mistakes;
 use super::postprocess::{build_outcome, sort_findings};
 use super::validation::check_snapshot;
 use super::{BatchResult, Conditions, DecisionLookup, LintOutcome, SearchBudget, cross_object};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::Landscape;
-use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::base::config::Settings;
-use crate::base::finding::Finding;
 
 /// The decoded input of a run.
 pub(super) struct Pipeline<'p, 'a> {

@@ -4,22 +4,23 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
+use cpcap_analysis::messages::variants::suggest_migration;
+use cpcap_base::config::baseline::Baseline;
+use cpcap_base::config::{ProviderRules, Settings, selector_specificity};
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity, Subject};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Sources};
+
 use super::input_settings::{InputBaseline, record_origin_files};
 use super::inputs::{list_commented_inputs, parse_inputs};
 use super::verdicts::{FilterReason, FindingTracker};
 use super::{Implications, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
-use crate::analysis::messages::variants::suggest_migration;
-use crate::base::config::baseline::Baseline;
-use crate::base::config::{ProviderRules, Settings, selector_specificity};
-use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources};
-use crate::linter::rules::design::capability_in_version_suffix;
-use crate::linter::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
-use crate::linter::suppress::{
+use crate::rules::design::capability_in_version_suffix;
+use crate::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
+use crate::suppress::{
     SelectorState, Suppression, SuppressionIndex, SuppressionScope, anchor_findings,
 };
 
@@ -275,7 +276,7 @@ fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShow
 }
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
-pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
+pub fn sort_findings(findings: &mut [Finding], sources: &Sources) {
     let key = |finding: &Finding| {
         let file = sources.get(finding.place.file).name();
         let position = (finding.subject.document, finding.place.span);

@@ -3,34 +3,35 @@
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::profile_errors::{
+    EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors, list_displaced_fields,
+    list_split_fields,
+};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::{ErrorType, Finding, Origin};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::progress::Step;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_base::threads;
+use cpcap_base::yaml::{NodeId, Tree};
+
 use super::object::lint_object;
 use super::projects::replaces_version;
 use super::validation::BATCH_SIZE;
 use super::{LintContext, decisions, find_syntax_errors, relative_path};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::profile_errors::{
-    EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors, list_displaced_fields,
-    list_split_fields,
-};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::source_map::SourceMap;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::{ErrorType, Finding, Origin};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::progress::Step;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place, Sources};
-use crate::base::threads;
-use crate::base::yaml::{NodeId, Tree};
-use crate::linter::rules::provider::missing_config;
-use crate::linter::rules::{self, Invalidation, find_invalidation};
+use crate::rules::provider::missing_config;
+use crate::rules::{self, Invalidation, find_invalidation};
 
 /// The errors of some profiles and their parents.
 #[derive(Default)]
-pub(crate) struct ValidatedProfiles<'a> {
+pub struct ValidatedProfiles<'a> {
     profiles: HashMap<ObjectId<'a>, ProfileErrors>,
     /// The position and rule of each object's topmost error.
     first_errors: HashMap<ObjectId<'a>, (Place, &'static str)>,
@@ -39,21 +40,18 @@ pub(crate) struct ValidatedProfiles<'a> {
 }
 
 impl<'a> ValidatedProfiles<'a> {
-    pub(crate) fn errors_of(&self, profile: &'a DecodedObject<'a>) -> ProfileErrors {
+    pub fn errors_of(&self, profile: &'a DecodedObject<'a>) -> ProfileErrors {
         self.profiles.get(&profile.object_id()).cloned().unwrap_or_default()
     }
 
-    pub(crate) fn first_error_of(
-        &self,
-        profile: &'a DecodedObject<'a>,
-    ) -> Option<(Place, &'static str)> {
+    pub fn first_error_of(&self, profile: &'a DecodedObject<'a>) -> Option<(Place, &'static str)> {
         self.first_errors.get(&profile.object_id()).copied()
     }
 }
 
 /// Runs the rules of `lint` on `profiles` and their parents. Suppressions do not apply, because
 /// they make no answer right.
-pub(crate) fn validate_profiles<'a>(
+pub fn validate_profiles<'a>(
     snapshot: &Snapshot<'a>,
     profiles: impl IntoIterator<Item = &'a DecodedObject<'a>>,
     settings: &Settings,

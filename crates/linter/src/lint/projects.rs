@@ -2,14 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_base::model::cloudprofile::{Capabilities, CloudProfile};
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_gardener::matching::ProjectEntries;
+use cpcap_gardener::merge;
+
 use super::LintContext;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::gardener::matching::ProjectEntries;
-use crate::gardener::merge;
 
 /// Returns `None` if no child of `parent` has machine types or flavors of its own.
 pub(super) fn collect_project_entries<'a>(

@@ -3,22 +3,23 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_base::source::Place;
+use cpcap_gardener::capability::{Vocabulary, worker};
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::provider::part::Webhook;
+use cpcap_gardener::renamed_fields::find_rename;
+
 use super::decisions::Purpose;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shape::ShapeKind;
-use crate::base::source::Place;
-use crate::gardener::capability::{Vocabulary, worker};
-use crate::gardener::matching::Matcher;
-use crate::gardener::provider::part::Webhook;
-use crate::gardener::renamed_fields::find_rename;
-use crate::linter::rules::namespaced::view::{MergeResults, NamespacedView};
-use crate::linter::rules::provider::errors;
-use crate::linter::rules::{
+use crate::rules::namespaced::view::{MergeResults, NamespacedView};
+use crate::rules::provider::errors;
+use crate::rules::{
     self, ParentContext, ProfileView, ProviderConfigView, Rule, RuleCheck, WebhookMutation,
 };
 

@@ -1,19 +1,20 @@
 //! Finds the mistake in values, a patch or a template that makes a renderer fail.
 
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_analysis::probes::texts::{ParsedData, parse_data};
+use cpcap_analysis::probes::{InsertionMistake, explain_failure, find_broken_insertion};
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{FileId, Sources};
+
 use super::decoding::find_syntax_errors;
 use super::inputs::{parse_inputs, parse_text, report_mistake};
-use crate::analysis::landscape::ParsedFile;
-use crate::analysis::probes::texts::{ParsedData, parse_data};
-use crate::analysis::probes::{InsertionMistake, explain_failure, find_broken_insertion};
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileId, Sources};
-use crate::linter::rules::yaml::{duplicate_key, ignored_content};
-use crate::linter::suppress::anchor_findings;
+use crate::rules::yaml::{duplicate_key, ignored_content};
+use crate::suppress::anchor_findings;
 
 /// Returns the mistakes that explain why a renderer fails: the first syntax error of each input,
 /// or else an insertion or a key without which it succeeds.
-pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -> Vec<Finding> {
+pub fn explain_render_failure(rendering: &Rendering, sources: &Sources) -> Vec<Finding> {
     let is_parsed = |file: &FileId| {
         !rendering.is_helm
             || sources.get(*file).path().ends_with("/Chart.yaml")

@@ -3,28 +3,29 @@
 use std::cell::LazyCell;
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::pairing::{KnownPairing, StoredObjects};
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
+use cpcap_analysis::machine_catalog::coverage::CoverageRecorder;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileId, Sources};
+
 use super::causes::Relint;
 use super::pipeline::Pipeline;
 use super::{Conditions, DecisionLookup, LintOutcome, SearchBudget};
-use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
-use crate::analysis::machine_catalog::coverage::CoverageRecorder;
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileId, Sources};
-use crate::linter::lint::decisions::Purpose;
-use crate::linter::neighbors::{NeighborScope, check_neighbors};
-use crate::linter::rules::design::catalog_mismatch;
-use crate::linter::rules::schema::unknown_group;
-use crate::linter::rules::shoot::name_too_long::is_refuted_by_export;
+use crate::lint::decisions::Purpose;
+use crate::neighbors::{NeighborScope, check_neighbors};
+use crate::rules::design::catalog_mismatch;
+use crate::rules::schema::unknown_group;
+use crate::rules::shoot::name_too_long::is_refuted_by_export;
 
 /// The files to lint, by role.
 #[derive(Clone, Copy)]
-pub(crate) struct LintRequest<'a> {
+pub struct LintRequest<'a> {
     pub sources: &'a Sources,
     pub input: &'a [&'a ParsedFile<'a>],
     /// Files that resolve references but are not linted.
@@ -54,7 +55,7 @@ pub(crate) struct LintRequest<'a> {
 type Revise<'r> = &'r dyn Fn(LintRequest<'_>, &LintedUpdate<'_>, &mut Vec<Finding>);
 
 /// The objects of a lint run, paired with their old revisions.
-pub(crate) struct LintedUpdate<'a> {
+pub struct LintedUpdate<'a> {
     pub input: &'a Landscape<'a>,
     pub context: &'a Landscape<'a>,
     pub old: &'a Landscape<'a>,
@@ -65,7 +66,7 @@ pub(crate) struct LintedUpdate<'a> {
 
 impl<'a> LintRequest<'a> {
     /// Returns a request without old objects.
-    pub(crate) fn new(
+    pub fn new(
         sources: &'a Sources,
         input: &'a [&'a ParsedFile<'a>],
         context: &'a [&'a ParsedFile<'a>],
@@ -89,12 +90,12 @@ impl<'a> LintRequest<'a> {
     }
 
     /// Makes the run find the consequences of each mistake.
-    pub(crate) fn tracing_causes(self) -> Self {
+    pub fn tracing_causes(self) -> Self {
         Self { traces_causes: true, ..self }
     }
 
     /// Lets the run leave out the rules that report no errors.
-    pub(crate) fn for_errors(self) -> Self {
+    pub fn for_errors(self) -> Self {
         if self.settings.choice.has_raised_errors() {
             return self;
         }
@@ -102,31 +103,28 @@ impl<'a> LintRequest<'a> {
     }
 
     /// Validates the objects that also appear in `old` as updates.
-    pub(crate) fn updating(self, old: &'a [&'a ParsedFile<'a>]) -> Self {
+    pub fn updating(self, old: &'a [&'a ParsedFile<'a>]) -> Self {
         Self { old, ..self }
     }
 
-    pub(crate) fn run(self) -> LintOutcome {
+    pub fn run(self) -> LintOutcome {
         self.run_with(&|_, _, _| {})
     }
 
     /// Lets `revise` change the findings before they are filtered and counted.
-    pub(crate) fn run_with(self, revise: Revise<'_>) -> LintOutcome {
+    pub fn run_with(self, revise: Revise<'_>) -> LintOutcome {
         let (run, _) = self.execute(None, revise);
         run
     }
 
     /// Like [`Self::run`], but returns only the findings.
-    pub(crate) fn list_findings(self) -> Vec<Finding> {
+    pub fn list_findings(self) -> Vec<Finding> {
         let (run, _) = self.execute(None, &|_, _, _| {});
         run.findings
     }
 
     /// Lints the new revision of a change that has been simulated.
-    pub(crate) fn run_with_decisions(
-        self,
-        decisions: DecisionLookup<'_>,
-    ) -> (LintOutcome, Conditions) {
+    pub fn run_with_decisions(self, decisions: DecisionLookup<'_>) -> (LintOutcome, Conditions) {
         self.execute(Some(decisions), &|_, _, _| {})
     }
 
@@ -278,7 +276,7 @@ impl<'a> LintRequest<'a> {
 
 /// Lints the manifests of a snapshot that is already decoded. `revise` may change the findings
 /// before they are filtered and counted.
-pub(crate) fn lint_snapshot(
+pub fn lint_snapshot(
     snapshot: &Snapshot<'_>,
     settings: &Settings,
     revise: impl FnOnce(&mut Vec<Finding>),

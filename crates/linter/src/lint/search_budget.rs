@@ -22,7 +22,7 @@ pub(super) struct Shift {
 
 /// What the runs of one command have spent, and the results that they need not search for again.
 #[derive(Default)]
-pub(crate) struct SearchBudget {
+pub struct SearchBudget {
     linted: Cell<usize>,
     parsed: Cell<usize>,
     /// By the text that was searched, and the line of the problem.

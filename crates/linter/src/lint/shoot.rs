@@ -3,31 +3,32 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::LazyLock;
 
-use super::shoot_forecast::add_forecast_warnings;
-use super::shoot_hazards::add_hazards;
-use super::shoot_validation::{add_violations, is_stored};
-use crate::analysis::forecast::{ForecastSubject, build_image_lookup, plan_for_lint};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::manifest_gaps::ManifestGaps;
-use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::forecast::{ForecastSubject, build_image_lookup, plan_for_lint};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::rejected_fields::RejectedFields;
+use cpcap_analysis::manifest_gaps::ManifestGaps;
+use cpcap_analysis::resolution::ambiguity::ProfileAmbiguities;
+use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, MissingParent, SHOOT_RELEVANT_FIELDS,
 };
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
-use crate::base::config::{Deployment, Operation, Settings};
-use crate::base::finding::{Finding, Stage};
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Maintenance, PlanCache};
-use crate::gardener::shoot::{
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
+use cpcap_base::config::{Deployment, Operation, Settings};
+use cpcap_base::finding::{Finding, Stage};
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::maintenance::{Maintenance, PlanCache};
+use cpcap_gardener::shoot::{
     self, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
     ProfileCatalog, ShootError, ShootRequest, SubmittedShoot, decide_admission,
 };
-use crate::linter::rules::provider::uncertain_rejection;
-use crate::linter::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootView};
-use crate::linter::rules::{self, Rule, RuleCheck, shoot_errors};
+
+use super::shoot_forecast::add_forecast_warnings;
+use super::shoot_hazards::add_hazards;
+use super::shoot_validation::{add_violations, is_stored};
+use crate::rules::provider::uncertain_rejection;
+use crate::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootView};
+use crate::rules::{self, Rule, RuleCheck, shoot_errors};
 
 static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Shoot(_))));

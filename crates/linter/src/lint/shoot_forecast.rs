@@ -1,17 +1,18 @@
 //! Warns about the requests that follow the one being linted: any update of a stored Shoot, and the
 //! next forced maintenance update.
 
-use crate::analysis::forecast::{ForecastSubject, Forecaster, UpdateSimulator};
-use crate::analysis::messages::quoted;
-use crate::analysis::messages::rejections::describe_rejection;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::gardener::maintenance::SimulatedWindow;
-use crate::gardener::shoot::{ImageLookupCache, Rejection, RejectionCause, TypeName};
-use crate::linter::rules::shoot::view::ProfileLookup;
-use crate::linter::rules::shoot::{cannot_be_updated, failing_maintenance};
-use crate::linter::rules::{FindingBuilder, ShootView};
+use cpcap_analysis::forecast::{ForecastSubject, Forecaster, UpdateSimulator};
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::messages::rejections::describe_rejection;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_gardener::maintenance::SimulatedWindow;
+use cpcap_gardener::shoot::{ImageLookupCache, Rejection, RejectionCause, TypeName};
+
+use crate::rules::shoot::view::ProfileLookup;
+use crate::rules::shoot::{cannot_be_updated, failing_maintenance};
+use crate::rules::{FindingBuilder, ShootView};
 
 /// `findings` holds the Shoot's other findings. `is_rejected` is set if validation found a reason
 /// to reject a stored Shoot, although the server does not check a request that changes nothing.

@@ -1,10 +1,11 @@
 //! Converts the harmful settings that the API server accepts into findings.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity};
-use crate::gardener::shoot::validation::Hazard;
-use crate::linter::rules::shoot::hazards::hazard_rule;
-use crate::linter::rules::shoot::violations::report_violation_as;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_gardener::shoot::validation::Hazard;
+
+use crate::rules::shoot::hazards::hazard_rule;
+use crate::rules::shoot::violations::report_violation_as;
 
 /// `findings` ends with the Shoot's other findings. A value that has an error gets no warning.
 pub(super) fn add_hazards(

@@ -1,12 +1,13 @@
 //! Converts the violations of a Shoot into findings, and merges them with its other errors.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::config::Deployment;
+use cpcap_base::finding::{Finding, Origin, Severity, Stage};
+use cpcap_gardener::shoot::validation::{ValidationOutcome, ValidationPhase};
+
 use super::relative_path;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::config::Deployment;
-use crate::base::finding::{Finding, Origin, Severity, Stage};
-use crate::gardener::shoot::validation::{ValidationOutcome, ValidationPhase};
-use crate::linter::rules::shoot::violations::report_violation;
-use crate::linter::rules::{self, ShootView};
+use crate::rules::shoot::violations::report_violation;
+use crate::rules::{self, ShootView};
 
 /// Whether a manifest describes a Shoot that is already stored in this form.
 pub(super) fn is_stored(item: &DecodedObject<'_>, deployment: &Deployment) -> bool {

@@ -1,7 +1,7 @@
 //! The API server stops at the first stage that rejects a request. cpcap also reports the errors of
 //! later stages and marks them as deferred.
 
-use crate::base::finding::{Finding, Severity, Stage};
+use cpcap_base::finding::{Finding, Severity, Stage};
 
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and
 /// profile metadata errors defer nothing: recorded responses list them with other errors.

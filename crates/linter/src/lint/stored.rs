@@ -2,15 +2,16 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::parse_files;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::linter::lint::{LintRequest, take_upgrade_findings};
-use crate::linter::rules::shoot::cannot_be_updated;
-use crate::linter::rules::shoot::upgrade_blocker;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::parse_files;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+
+use crate::lint::{LintRequest, take_upgrade_findings};
+use crate::rules::shoot::cannot_be_updated;
+use crate::rules::shoot::upgrade_blocker;
 
 /// Returns all findings about the stored Shoots among `files`.
 fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Settings) -> Vec<Finding> {
@@ -37,7 +38,7 @@ fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Setting
 }
 
 /// Returns what keeps the stored Shoots from being updated, or upgraded to `--target-kubernetes`.
-pub(crate) fn find_stored_upgrade_blockers(
+pub fn find_stored_upgrade_blockers(
     sources: &Sources,
     files: &[InputFile],
     settings: &Settings,
@@ -52,7 +53,7 @@ pub(crate) fn find_stored_upgrade_blockers(
 }
 
 /// Returns the findings that stored Shoots have in the Gardener release `after`, but not `before`.
-pub(crate) fn find_stored_release_findings(
+pub fn find_stored_release_findings(
     before: (&Sources, &Settings),
     after: (&Sources, &Settings),
     files: &[InputFile],
@@ -63,7 +64,7 @@ pub(crate) fn find_stored_release_findings(
 }
 
 /// Adds findings about stored Shoots, except those that their manifests have too.
-pub(crate) fn add_stored_findings(findings: &mut Vec<Finding>, mut stored: Vec<Finding>) {
+pub fn add_stored_findings(findings: &mut Vec<Finding>, mut stored: Vec<Finding>) {
     let key =
         |finding: &Finding| (finding.rule, finding.subject.qualified(), finding.field.clone());
     let reported: HashSet<_> = findings.iter().map(key).collect();

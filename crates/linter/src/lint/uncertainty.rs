@@ -1,18 +1,19 @@
 //! Describes an [`Uncertainty`] in one line, for the commands that do not report findings.
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::MissingParent;
-use crate::analysis::uses::required_fields;
-use crate::analysis::{Uncertainty, messages};
-use crate::base::model::path::FieldPath;
-use crate::base::source::Sources;
-use crate::linter::rules::yaml::parse_failure;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::resolution::effective_profile::MissingParent;
+use cpcap_analysis::uses::required_fields;
+use cpcap_analysis::{Uncertainty, messages};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Sources;
+
+use crate::rules::yaml::parse_failure;
 
 const SEE_LINT: &str = "run `cpcap lint` for details";
 
 /// Says what cannot be determined, where, and what to do about it.
 #[must_use]
-pub(crate) fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) -> String {
+pub fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) -> String {
     match uncertainty {
         Uncertainty::UnreadableDocument(place) => {
             format!("{}: cannot parse this document; {SEE_LINT}", sources.place_of(*place))

@@ -1,15 +1,16 @@
 //! Drops findings that depend on unreadable values.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::rejected_fields::RejectedFields;
+use cpcap_analysis::landscape::unreadable_fields::UnreadableFields;
+use cpcap_analysis::uses::required_fields::unreadable_reference;
+use cpcap_base::finding::{Finding, Origin};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::hardware::Size;
+
 use super::relative_path;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::analysis::uses::required_fields::unreadable_reference;
-use crate::base::finding::{Finding, Origin};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::gardener::hardware::Size;
-use crate::linter::rules::{self, Evidence, Rule, RuleScope};
+use crate::rules::{self, Evidence, Rule, RuleScope};
 
 /// The unreadable fields of an object, its parent and its stored revision.
 #[derive(Clone, Copy)]

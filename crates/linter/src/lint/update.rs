@@ -2,17 +2,18 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::ParsedFile;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Sources};
-use crate::linter::suppress::anchor_findings;
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileId, Sources};
+
+use crate::suppress::anchor_findings;
 
 use super::{LintOutcome, LintRequest};
 
 /// Lints `new` as an update of the `files` that `is_replaced` selects, with the others as context.
 /// Sets the findings' anchors. Warnings and notes may be missing.
-pub(crate) fn lint_as_update(
+pub fn lint_as_update(
     sources: &Sources,
     files: &[ParsedFile<'_>],
     new: &[&ParsedFile<'_>],
@@ -30,7 +31,7 @@ pub(crate) fn lint_as_update(
 }
 
 /// The errors in `after` that have no counterpart with the same rule and anchor in `before`.
-pub(crate) fn introduced_errors(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
+pub fn introduced_errors(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
     let key = |finding: &Finding| (finding.rule, finding.anchor.clone());
     let mut counts: HashMap<(&str, String), usize> = HashMap::new();
     for error in before {

@@ -2,11 +2,11 @@
 
 use std::collections::HashSet;
 
-use crate::base::config::Deployment;
-use crate::base::finding::Finding;
+use cpcap_base::config::Deployment;
+use cpcap_base::finding::Finding;
 
 /// Removes and returns the findings that the same files did not have `before` moving to `target`.
-pub(crate) fn take_upgrade_findings(
+pub fn take_upgrade_findings(
     before: &[Finding],
     after: &mut Vec<Finding>,
     target: &Deployment,

@@ -2,6 +2,18 @@
 
 use std::cell::LazyCell;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::pairing::StoredObjects;
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
+use cpcap_analysis::uses::dependents::ShootsByProfile;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::FileId;
+use cpcap_base::threads;
+use cpcap_base::yaml::YamlDocument;
+
 use super::decisions::Purpose;
 use super::document_rules::run_document_rules;
 use super::object::{lint_object, lint_patch};
@@ -9,29 +21,18 @@ use super::{
     BatchResult, Condition, Conditions, DecisionLookup, FleetContext, LintContext, ObjectDecision,
     by_profile, cross_object, decisions, hidden_profiles, projects, shoot,
 };
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
-use crate::analysis::uses::dependents::ShootsByProfile;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::FileId;
-use crate::base::threads;
-use crate::base::yaml::YamlDocument;
-use crate::linter::lint::conflicts::UpdateConflicts;
-use crate::linter::lint::decoding::{find_broken_templates, run_other_kind_rules};
-use crate::linter::lint::patched_fields::ShootPatches;
-use crate::linter::rules::shoot::name_too_long::assumes_new_shoot;
-use crate::linter::rules::{self};
+use crate::lint::conflicts::UpdateConflicts;
+use crate::lint::decoding::{find_broken_templates, run_other_kind_rules};
+use crate::lint::patched_fields::ShootPatches;
+use crate::rules::shoot::name_too_long::assumes_new_shoot;
+use crate::rules::{self};
 
 /// The number of objects that a thread validates per batch.
 pub(super) const BATCH_SIZE: usize = 64;
 
 /// Returns the findings about the requests in the input of a snapshot, regardless of rule selection
 /// and suppressions. Advice about profiles is left out.
-pub(crate) fn validate_objects<'a>(
+pub fn validate_objects<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,

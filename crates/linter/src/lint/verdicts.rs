@@ -2,10 +2,10 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity, SubjectId};
-use crate::base::model::path::FieldPath;
-use crate::base::source::FileId;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, Severity, SubjectId};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::FileId;
 
 /// The verdict for an object, based on default severities and before any filtering or suppression.
 #[derive(Clone, Debug)]
@@ -65,7 +65,7 @@ pub struct LintVerdicts {
 impl LintVerdicts {
     /// The verdict for an object, which may come from a separate decoding of the same files.
     #[must_use]
-    pub(crate) fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
+    pub fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
         let is_same = |verdict: &&LintVerdict| {
             (verdict.file, verdict.document, &verdict.path) == item.object_id()
         };

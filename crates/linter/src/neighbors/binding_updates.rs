@@ -1,17 +1,18 @@
 //! A binding cannot be edited, and a Shoot keeps its Secret when it moves to a CredentialsBinding.
 
-use super::credentials_refs::has_invalid_reference;
-use super::{NeighborCheck, report_in};
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::object::{
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, SECRET_BINDING, literal,
 };
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::{ErrorType, Finding};
-use crate::base::message::Message;
-use crate::base::revisions::Revisions;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::{immutable_binding, replaced_credentials};
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::finding::{ErrorType, Finding};
+use cpcap_base::message::Message;
+use cpcap_base::revisions::Revisions;
+
+use super::credentials_refs::has_invalid_reference;
+use super::{NeighborCheck, report_in};
+use crate::rules::FindingBuilder;
+use crate::rules::change::{immutable_binding, replaced_credentials};
 
 const PROVIDER: &str = "provider";
 const QUOTAS: &str = "quotas";

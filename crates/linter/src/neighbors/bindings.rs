@@ -2,14 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::ObjectIndex;
+use cpcap_analysis::neighbors::object::{InputObject, literal};
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::finding::{Finding, Origin};
+
 use super::{NeighborCheck, report_in};
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::ObjectIndex;
-use crate::analysis::neighbors::object::{InputObject, literal};
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::{Finding, Origin};
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::other_provider_type::RULE;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::other_provider_type::RULE;
 
 const SHOOT_TYPE: &str = "spec.provider.type";
 const BINDING_TYPE: &str = "provider.type";

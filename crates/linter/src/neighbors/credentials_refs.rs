@@ -2,17 +2,18 @@
 
 use std::collections::HashSet;
 
-use super::{NeighborCheck, report_in};
-use crate::analysis::messages::{join_with_and, quoted};
-use crate::analysis::neighbors::object::{
+use cpcap_analysis::messages::{join_with_and, quoted};
+use cpcap_analysis::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, SECRET, WORKLOAD_IDENTITY, has_placeholder, literal,
 };
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::source::Span;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::invalid_credentials_ref::RULE;
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::source::Span;
+
+use super::{NeighborCheck, report_in};
+use crate::rules::FindingBuilder;
+use crate::rules::change::invalid_credentials_ref::RULE;
 
 const FIELD: &str = "credentialsRef";
 

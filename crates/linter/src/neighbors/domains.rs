@@ -2,19 +2,20 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::object::{InputObject, SHOOT, literal};
+use cpcap_analysis::resolution::projects::read_project_name;
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::release::Behavior;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::shoot::unmanaged;
+
 use super::NeighborCheck;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::object::{InputObject, SHOOT, literal};
-use crate::analysis::resolution::projects::read_project_name;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::release::Behavior;
-use crate::base::sort::StableSort as _;
-use crate::gardener::shoot::unmanaged;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::{conflicting_settings, domain_in_use};
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::{conflicting_settings, domain_in_use};
 
 const DOMAIN: &str = "spec.dns.domain";
 const PROVIDERS: &str = "spec.dns.providers";

@@ -3,22 +3,23 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
 
-use super::NeighborCheck;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{quoted, suggest_alternatives};
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{quoted, suggest_alternatives};
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::object::{
     CONTROLLER_REGISTRATION, InputObject, SHOOT, has_placeholder, literal,
 };
-use crate::analysis::neighbors::references::{
+use cpcap_analysis::neighbors::references::{
     ExtensionType, INFRASTRUCTURE, NETWORK, OPERATING_SYSTEM, is_registration,
     list_registered_types, list_required_types,
 };
-use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::design::unregistered_image;
-use crate::linter::rules::shoot::unregistered_type::RULE;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::path::FieldPath;
+
+use super::NeighborCheck;
+use crate::rules::FindingBuilder;
+use crate::rules::design::unregistered_image;
+use crate::rules::shoot::unregistered_type::RULE;
 
 /// Lists the registered types, if the list can be taken as complete. Only an export can be: a
 /// repository may have a few of the ControllerRegistrations, and other tools install the rest.

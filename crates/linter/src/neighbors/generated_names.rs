@@ -1,12 +1,13 @@
 //! Kustomize appends a hash to the name of what it generates, but does not know the fields of a Shoot.
 
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_analysis::neighbors::references::{ReferenceTarget, list_targets};
+use cpcap_base::finding::Finding;
+
 use super::NeighborCheck;
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::object::InputObject;
-use crate::analysis::neighbors::references::{ReferenceTarget, list_targets};
-use crate::base::finding::Finding;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::unhashed_reference::RULE;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::unhashed_reference::RULE;
 
 const HASH_LENGTH: usize = 10;
 const HASH_ALPHABET: &str = "2456789bcdfghkmt";

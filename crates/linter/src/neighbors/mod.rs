@@ -13,16 +13,17 @@ mod unreadable_bindings;
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::InputObject;
-use crate::base::finding::Finding;
-use crate::base::source::FileId;
-use crate::linter::rules::{FindingBuilder, Rule};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::FileId;
+
+use crate::rules::{FindingBuilder, Rule};
 
 /// Which problems to report.
 #[derive(Clone, Copy)]
-pub(crate) enum NeighborScope<'a> {
+pub enum NeighborScope<'a> {
     /// All problems of the objects in these files.
     Files(&'a HashSet<FileId>),
     /// Those that the API server reports when the change is applied.
@@ -30,7 +31,7 @@ pub(crate) enum NeighborScope<'a> {
 }
 
 /// Checks the `objects`, and the manifests that any Shoot refers to.
-pub(crate) fn check_neighbors<'a>(
+pub fn check_neighbors<'a>(
     objects: impl Iterator<Item = &'a DecodedObject<'a>>,
     neighbors: &Neighbors<'a>,
     scope: NeighborScope<'_>,

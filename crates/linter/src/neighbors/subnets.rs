@@ -2,19 +2,21 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::object::{InputObject, literal};
+use cpcap_base::finding::Finding;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::cidr::Cidr;
+use cpcap_gardener::provider::subnets::{NetworkLayout, SubnetField};
+
 use super::{NeighborCheck, NeighborScope};
-use crate::analysis::messages::{group_by_key, quoted};
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::{InputObject, literal};
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::gardener::apply::field_at;
-use crate::gardener::cidr::Cidr;
-use crate::gardener::provider::subnets::{NetworkLayout, SubnetField};
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::unusable_network_range;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::unusable_network_range;
 
 const NETWORKS: &str = "spec.provider.infrastructureConfig.networks";
 const NODES: &str = "spec.networking.nodes";

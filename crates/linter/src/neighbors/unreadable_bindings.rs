@@ -1,15 +1,16 @@
 //! Names the bindings that a syntax error keeps from being compared with their Shoots.
 
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::bindings::UnreadableBinding;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::finding::Finding;
+use cpcap_base::message::Message;
+
 use super::{NeighborCheck, NeighborScope};
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::bindings::UnreadableBinding;
-use crate::analysis::neighbors::object::InputObject;
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::unreadable_binding::RULE;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::unreadable_binding::RULE;
 
 const CREDENTIALS: ShootReference = ShootReference::CREDENTIALS_BINDING;
 const SECRET: ShootReference = ShootReference::SECRET_BINDING;

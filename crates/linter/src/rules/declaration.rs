@@ -7,9 +7,9 @@
 /// | `name` | `group/name`, which must match the paths of the file and of its page under `docs/rules` |
 /// | `summary` | One sentence that describes the problem |
 /// | `since` | The first cpcap version that has the rule |
-/// | `origin` | An [`Origin`](crate::base::finding::Origin): who objects, such as the API server or cpcap |
-/// | `severity` | The default [`Severity`](crate::base::finding::Severity) |
-/// | `verdict` | Required for a warning. A [`DiagnosticKind`](crate::base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark`. `Gap` also tells `lint` that something was not checked |
+/// | `origin` | An [`Origin`](cpcap_base::finding::Origin): who objects, such as the API server or cpcap |
+/// | `severity` | The default [`Severity`](cpcap_base::finding::Severity) |
+/// | `verdict` | Required for a warning. A [`DiagnosticKind`](cpcap_base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark`. `Gap` also tells `lint` that something was not checked |
 /// | `invalidates` | Optional, for an error in a profile. An [`Invalidation`](super::Invalidation): the answers that it leaves unknown, if not those about its `Entry` |
 /// | `implication` | Optional. A [`RuleImplication`](super::RuleImplication): what a finding means for its object in `lint`, if its severity and stage do not say |
 /// | `role` | Optional. A [`RuleRole`](super::RuleRole). A rule that compares with a stored object has `Update` or `Change` |
@@ -17,7 +17,7 @@
 /// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
 /// | `scope` | Optional. `Part` if the rule is reliable on a truncated object |
 /// | `reads` | Optional. Its [`FieldDependencies`](super::FieldDependencies), if they are not its group's `READS` |
-/// | `sizes` | Optional. The [`Size`](crate::gardener::hardware::Size)s of a machine type that it reads, if they are not those of its group |
+/// | `sizes` | Optional. The [`Size`](cpcap_gardener::hardware::Size)s of a machine type that it reads, if they are not those of its group |
 ///
 /// Without `verdict`, an error that is reported as a warning is a `Mistake(Unusable)`, and a note is a
 /// `Remark`.
@@ -42,25 +42,26 @@ macro_rules! rule {
         $(sizes: [$($size:ident),*],)?
     ) => {
         #[doc = $summary]
-        pub(crate) static RULE: $crate::linter::rules::Rule = {
+        #[allow(unreachable_pub, reason = "other crates refer to some rules")]
+        pub static RULE: $crate::rules::Rule = {
             #[allow(unused_imports)]
-            use $crate::linter::rules::{
+            use $crate::rules::{
                 Evidence, FieldDependencies::*, Invalidation, RuleCheck::*, RuleImplication, RuleRole,
                 RuleScope,
             };
-            $crate::linter::rules::Rule {
-                name: $crate::linter::rules::name::checked_name($name, module_path!()),
-                origin: $crate::base::finding::Origin::$origin,
-                severity: $crate::base::finding::Severity::$severity,
+            $crate::rules::Rule {
+                name: $crate::rules::name::checked_name($name, module_path!()),
+                origin: cpcap_base::finding::Origin::$origin,
+                severity: cpcap_base::finding::Severity::$severity,
                 summary: $summary,
                 since: $since,
                 scope: first_of!($(RuleScope::$scope,)? RuleScope::Whole),
                 reads: first_of!($($reads,)? super::READS),
-                docs: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/rules/", $name, ".md")),
+                docs: include_str!(concat!(env!("CPCAP_RULE_PAGES"), "/", $name, ".md")),
                 check: $check,
                 verdict: {
                     #[allow(unused_imports)]
-                    use $crate::base::{
+                    use cpcap_base::{
                         coverage::CoverageGap::*,
                         diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
                     };
@@ -70,7 +71,7 @@ macro_rules! rule {
                 implication: first_of!($(RuleImplication::$implication,)? RuleImplication::ByStage),
                 role: first_of!($(Some(RuleRole::$role),)? None),
                 evidence: first_of!($(Evidence::$evidence,)? Evidence::Values),
-                sizes: first_of!($(&[$($crate::gardener::hardware::Size::$size),*],)? super::SIZES),
+                sizes: first_of!($(&[$(cpcap_gardener::hardware::Size::$size),*],)? super::SIZES),
             }
         };
     };
@@ -99,11 +100,11 @@ macro_rules! rules {
         rules! { sizes: [Cpu, Memory, Gpu]; $($module),* }
     };
     (sizes: [$($size:ident),*]; $($module:ident),* $(,)?) => {
-        const SIZES: &[$crate::gardener::hardware::Size] =
-            &[$($crate::gardener::hardware::Size::$size),*];
+        const SIZES: &[cpcap_gardener::hardware::Size] =
+            &[$(cpcap_gardener::hardware::Size::$size),*];
 
         /// The group's rules, in listing order.
-        pub(crate) static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
+        pub(crate) static RULES: &[&$crate::rules::Rule] = &[$(&$module::RULE),*];
     };
 }
 

@@ -1,7 +1,7 @@
 //! The fields that a rule reads in addition to the one it reports. If one of them is templated or
 //! undecodable, the finding is unreliable and `lint` drops it.
 
-use crate::base::model::path::FieldPath;
+use cpcap_base::model::path::FieldPath;
 
 /// The fields that select a Shoot's profile.
 const PROFILE_REFERENCE: &[&str] =
@@ -28,7 +28,6 @@ pub enum FieldDependencies {
 
 impl FieldDependencies {
     /// Returns the paths on which a finding at `reported` depends.
-    #[must_use]
     pub(crate) fn paths(self, reported: &FieldPath) -> Vec<FieldPath> {
         let section = enclosing_section(reported);
         let pool_fields = |fields: &[&str]| -> Vec<FieldPath> {

@@ -1,13 +1,14 @@
 //! Attaches common fixes to findings.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Edit;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::edit::{remove_duplicate_item, replace_name, replace_scalar};
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Edit;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_edit::{remove_duplicate_item, replace_name, replace_scalar};
+
+use crate::rules::FindingBuilder;
 
 /// Proposes the nearest name that the user has defined for a reference that finds nothing.
 pub(super) fn propose_reference(

@@ -3,13 +3,13 @@
 
 use std::borrow::Cow;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Origin};
-use crate::base::message::Message;
-use crate::base::secrets::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, Origin};
+use cpcap_base::message::Message;
+use cpcap_base::secrets::{
     FileKind, HIDDEN, LocatedValue, Secrecy, ValueContext, find_unknown_values, hide_logins,
 };
-use crate::base::source::Span;
+use cpcap_base::source::Span;
 
 /// A list of findings that accepts none without masking it.
 #[derive(Debug)]

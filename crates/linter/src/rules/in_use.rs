@@ -1,9 +1,10 @@
 //! The check shared by `cloudprofile/in-use` and `namespaced/in-use`.
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::linter::rules::{FindingBuilder, ProfileUsageView, Reporter, messages};
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+
+use crate::rules::{FindingBuilder, ProfileUsageView, Reporter, messages};
 
 /// Maximum number of Shoots listed.
 const SHOWN: usize = 3;

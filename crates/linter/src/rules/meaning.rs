@@ -1,8 +1,9 @@
 //! What `rule!` declares about the meaning of a finding.
 
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::diagnostic::DiagnosticKind;
+
 use super::{Rule, RuleRole};
-use crate::base::coverage::CoverageGap;
-use crate::base::diagnostic::DiagnosticKind;
 
 /// What a finding means for the acceptance of its object in `lint`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

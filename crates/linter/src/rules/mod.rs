@@ -6,23 +6,23 @@ mod declaration;
 
 pub(crate) mod capability;
 
-pub(crate) mod change;
+pub mod change;
 pub(crate) mod cloudprofile;
-pub(crate) mod design;
-pub(crate) mod lifecycle;
+pub mod design;
+pub mod lifecycle;
 mod lookalike;
 pub(crate) mod metadata;
-pub(crate) mod namespaced;
+pub mod namespaced;
 pub(crate) mod older_releases;
-pub(crate) mod provider;
-pub(crate) mod schema;
-pub(crate) mod selection;
-pub(crate) mod shoot;
+pub mod provider;
+pub mod schema;
+pub mod selection;
+pub mod shoot;
 pub(crate) mod shoot_errors;
-pub(crate) mod size;
-pub(crate) mod suggestions;
+pub mod size;
+pub mod suggestions;
 pub(crate) mod suppression;
-pub(crate) mod yaml;
+pub mod yaml;
 
 mod dependencies;
 mod edit;
@@ -37,28 +37,29 @@ mod walk;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, LazyLock};
 
-use crate::analysis::landscape::pairing::AmbiguousGroup;
-use crate::analysis::landscape::rejected_fields::RejectedFields;
-use crate::analysis::landscape::{DecodedObject, OtherDocument, UnrenderedTemplate};
-use crate::analysis::messages;
-use crate::analysis::uses::in_use::UsageConflict;
-use crate::base::config::baseline::BaselineEntry;
-use crate::base::config::{ProviderRules, Settings};
-use crate::base::deployment::ApplyMode;
-use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::time::Time;
-use crate::base::release::GardenerRelease;
-use crate::base::source::{FileId, Source, Span};
-use crate::base::yaml::YamlDocument;
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::hardware::Size;
-use crate::gardener::matching::Matcher;
-use crate::gardener::provider::part::ProviderConfigSection as ProviderPart;
-use crate::linter::rules::finding_sink::FindingSink;
-use crate::linter::suppress::Suppression;
+use cpcap_analysis::landscape::pairing::AmbiguousGroup;
+use cpcap_analysis::landscape::rejected_fields::RejectedFields;
+use cpcap_analysis::landscape::{DecodedObject, OtherDocument, UnrenderedTemplate};
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::in_use::UsageConflict;
+use cpcap_base::config::baseline::BaselineEntry;
+use cpcap_base::config::{ProviderRules, Settings};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::diagnostic::DiagnosticKind;
+use cpcap_base::finding::{Finding, Origin, Severity, Stage, Subject};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::time::Time;
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::source::{FileId, Source, Span};
+use cpcap_base::yaml::YamlDocument;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::hardware::Size;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::provider::part::ProviderConfigSection as ProviderPart;
+
+use crate::rules::finding_sink::FindingSink;
+use crate::suppress::Suppression;
 
 pub(crate) use dependencies::FieldDependencies;
 pub(crate) use meaning::{Evidence, Invalidation, RuleImplication};
@@ -66,8 +67,8 @@ pub(crate) use namespaced::admission::AdmissionView;
 pub(crate) use namespaced::view::NamespacedView;
 pub use provider::view::ProviderConfigView;
 use report::FindingTarget;
-pub use report::ParentContext;
-pub(crate) use report::{FindingBuilder, Reporter, WebhookMutation};
+pub use report::{FindingBuilder, ParentContext};
+pub(crate) use report::{Reporter, WebhookMutation};
 pub(crate) use shoot::view::ShootView;
 
 /// A rule's metadata and check. The fields without a comment are described at `rule!`.
@@ -98,7 +99,7 @@ pub struct Rule {
 
 /// How commands other than `lint` treat a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RuleRole {
+pub enum RuleRole {
     /// Applies only to updates, and reports a forbidden change.
     Update,
     /// Applies only to updates, and reports the effects of a change.
@@ -292,7 +293,6 @@ pub struct ProfileView<'a> {
 
 impl ProfileView<'_> {
     /// The path of the spec.
-    #[must_use]
     pub(crate) fn spec(&self) -> Path<'static> {
         self.part.root()
     }
@@ -326,7 +326,6 @@ pub enum ImageAddition {
 
 impl ValidatedPart<'_> {
     /// The path of the validated spec.
-    #[must_use]
     pub(crate) const fn root(self) -> Path<'static> {
         static STATUS: Path<'static> = Path::new("status");
         match self {
@@ -336,19 +335,16 @@ impl ValidatedPart<'_> {
     }
 
     /// Whether it is a profile that must be complete.
-    #[must_use]
     pub(crate) const fn is_whole(self) -> bool {
         matches!(self, Self::CloudProfile | Self::Merged)
     }
 
     /// Whether all lists are validated, rather than selected images only.
-    #[must_use]
     pub(crate) const fn has_all_lists(self) -> bool {
         !matches!(self, Self::Additions(_))
     }
 
     /// Whether the image entry itself is validated.
-    #[must_use]
     pub(crate) fn validates_image(self, index: usize) -> bool {
         match self {
             Self::Additions(additions) => additions.get(index) == Some(&ImageAddition::Image),
@@ -357,7 +353,6 @@ impl ValidatedPart<'_> {
     }
 
     /// Whether the image version rules apply to this version.
-    #[must_use]
     pub(crate) fn validates_version(self, image: usize, version: usize) -> bool {
         match self {
             Self::Additions(additions) => match additions.get(image) {
@@ -370,7 +365,6 @@ impl ValidatedPart<'_> {
     }
 
     /// Whether the image must have versions, and the additional image version rules apply to them.
-    #[must_use]
     pub(crate) fn validates_additional(self, image: usize) -> bool {
         self.is_whole() || matches!(self, Self::Additions(_)) && self.validates_image(image)
     }
@@ -406,19 +400,18 @@ pub fn all() -> impl Iterator<Item = &'static Rule> {
 }
 
 /// Returns the rules whose check satisfies `wanted`.
-#[must_use]
 pub(crate) fn by_check(wanted: fn(&RuleCheck) -> bool) -> Vec<&'static Rule> {
     all().filter(|rule| wanted(&rule.check)).collect()
 }
 
 /// Returns the rules with this role.
-pub(crate) fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
+pub fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
     all().filter(move |rule| rule.role() == Some(role))
 }
 
 /// Returns the role of the named rule, if it has one.
 #[must_use]
-pub(crate) fn role(name: &str) -> Option<RuleRole> {
+pub fn role(name: &str) -> Option<RuleRole> {
     find(name)?.role()
 }
 
@@ -430,7 +423,7 @@ pub fn find(name: &str) -> Option<&'static Rule> {
 }
 
 /// Returns the `verdict` that the named rule declares. Any other name is that of a remark.
-pub(crate) fn find_diagnostic_kind(name: &str) -> DiagnosticKind {
+pub fn find_diagnostic_kind(name: &str) -> DiagnosticKind {
     find(name).map_or(DiagnosticKind::Remark, |rule| rule.verdict)
 }
 
@@ -447,7 +440,7 @@ impl Rule {
     }
 
     /// The rule's documentation. For a warning, it ends with the effect on the verdict of `check`.
-    pub(crate) fn page(&self) -> String {
+    pub fn page(&self) -> String {
         let effect = match find_diagnostic_kind(self.name) {
             _ if self.severity != Severity::Warning => return self.docs.to_owned(),
             _ if role(self.name) == Some(RuleRole::Harm) => {
@@ -462,20 +455,19 @@ impl Rule {
     }
 
     /// Whether the rule can run on an object that may be truncated.
-    #[must_use]
     pub(crate) fn applies(&self, incomplete: bool) -> bool {
         !incomplete || self.scope == RuleScope::Part
     }
 
     /// Whether the rule applies only to updates.
     #[must_use]
-    pub(crate) fn needs_stored(&self) -> bool {
+    pub fn needs_stored(&self) -> bool {
         matches!(role(self.name), Some(RuleRole::Update | RuleRole::Change))
     }
 
     /// Whether the rule's lack of findings is conclusive. It is not if the rule needs all Shoots, or
     /// stored objects that were not given.
-    pub(crate) fn is_conclusive(&self, settings: &Settings, has_stored: bool) -> bool {
+    pub fn is_conclusive(&self, settings: &Settings, has_stored: bool) -> bool {
         let is_checked = match self.check {
             RuleCheck::Provided(_) | RuleCheck::ProviderError => {
                 settings.provider_rules != ProviderRules::Off
@@ -503,7 +495,7 @@ impl Rule {
     }
 
     /// Like [`Self::reporter_of`], but keeps the summaries.
-    pub(crate) fn object_reporter<'a>(
+    pub fn object_reporter<'a>(
         &'static self,
         item: &'a DecodedObject<'_>,
         out: &'a mut Vec<Finding>,
@@ -518,7 +510,7 @@ impl Rule {
     }
 
     /// Like [`Self::reporter`], but keeps the summaries.
-    pub(crate) fn text_reporter<'a>(
+    pub fn text_reporter<'a>(
         &'static self,
         file: FileId,
         subject: &'a Arc<Subject>,

@@ -1,7 +1,7 @@
 //! Checks at compile time that a rule's name matches its module path.
 
 /// Returns `name`, or fails const evaluation if it does not match `module`.
-pub(in crate::linter::rules) const fn checked_name(
+pub(in crate::rules) const fn checked_name(
     name: &'static str,
     module: &'static str,
 ) -> &'static str {

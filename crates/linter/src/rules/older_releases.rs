@@ -2,20 +2,21 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::base::finding::{ErrorType, Finding, Origin};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::TimestampField;
-use crate::base::model::path::{FieldPath, element};
-use crate::base::model::version::Version;
-use crate::base::release::{Behavior, CHANGES, ReleaseEffect};
-use crate::base::yaml::NodeValue;
-use crate::gardener::merge::Verb;
-use crate::gardener::release_fields::find_fields;
-use crate::linter::rules::change::lowered_node_limit;
-use crate::linter::rules::namespaced::view::MergeResults;
-use crate::linter::rules::namespaced::{changed_override, overridden_field, required_verbs};
-use crate::linter::rules::shoot::{node_limit_exceeded, unavailable_in_version};
-use crate::linter::rules::{FindingBuilder, NamespacedView, ShootView, messages};
+use cpcap_base::finding::{ErrorType, Finding, Origin};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::TimestampField;
+use cpcap_base::model::path::{FieldPath, element};
+use cpcap_base::model::version::Version;
+use cpcap_base::release::{Behavior, CHANGES, ReleaseEffect};
+use cpcap_base::yaml::NodeValue;
+use cpcap_gardener::merge::Verb;
+use cpcap_gardener::release_fields::find_fields;
+
+use crate::rules::change::lowered_node_limit;
+use crate::rules::namespaced::view::MergeResults;
+use crate::rules::namespaced::{changed_override, overridden_field, required_verbs};
+use crate::rules::shoot::{node_limit_exceeded, unavailable_in_version};
+use crate::rules::{FindingBuilder, NamespacedView, ShootView, messages};
 
 /// Checks a NamespacedCloudProfile without its parent.
 pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Finding>) {

@@ -1,6 +1,6 @@
 //! The field paths that several rules report at.
 
-use crate::base::model::path::Path;
+use cpcap_base::model::path::Path;
 
 pub(super) static METADATA: Path<'static> = Path::new("metadata");
 pub(super) static SPEC: Path<'static> = Path::new("spec");

@@ -4,19 +4,20 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{
     Edit, ErrorType, Finding, Fix, Label, MissingInput, NameCandidate, Origin, Repair, Severity,
     Subject,
 };
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::{FieldPath, element};
-use crate::base::source::{FileId, Place, Span};
-use crate::edit::{remove_enclosing_item, remove_field, replace_name};
-use crate::linter::rules::Rule;
-use crate::linter::rules::finding_sink::FindingSink;
-use crate::linter::rules::lookalike;
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::{FieldPath, element};
+use cpcap_base::source::{FileId, Place, Span};
+use cpcap_edit::{remove_enclosing_item, remove_field, replace_name};
+
+use crate::rules::Rule;
+use crate::rules::finding_sink::FindingSink;
+use crate::rules::lookalike;
 
 /// A finding under construction.
 #[derive(Clone, Debug)]
@@ -48,11 +49,7 @@ impl FindingBuilder {
     /// with the file itself.
     #[must_use]
     #[allow(private_bounds, reason = "other crates pass a string")]
-    pub(crate) fn new(
-        span: Span,
-        field: impl Into<FieldPath>,
-        message: impl Into<Message>,
-    ) -> Self {
+    pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<Message>) -> Self {
         Self {
             span,
             focus: None,
@@ -93,7 +90,7 @@ impl FindingBuilder {
     }
 
     /// Words the short form of the message, which the first line of `check` shows.
-    pub(crate) fn summary(mut self, summary: impl Into<String>) -> Self {
+    pub fn summary(mut self, summary: impl Into<String>) -> Self {
         self.message = self.message.summarize(summary);
         self
     }
@@ -111,7 +108,6 @@ impl FindingBuilder {
     }
 
     /// The API server would report a field error of this type here.
-    #[must_use]
     pub(crate) fn error(mut self, error_type: ErrorType) -> Self {
         self.error_type = Some(error_type);
         self
@@ -119,39 +115,37 @@ impl FindingBuilder {
 
     /// Overrides the rule's default severity.
     #[must_use]
-    pub(crate) fn severity(mut self, severity: Severity) -> Self {
+    pub fn severity(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);
         self
     }
 
     /// Overrides the rule's default origin.
     #[must_use]
-    pub(crate) fn origin(mut self, origin: Origin) -> Self {
+    pub fn origin(mut self, origin: Origin) -> Self {
         self.origin = Some(origin);
         self
     }
 
     #[must_use]
-    pub(crate) fn value(mut self, value: impl Display) -> Self {
+    pub fn value(mut self, value: impl Display) -> Self {
         self.value = Some(value.to_string());
         self
     }
 
     #[must_use]
-    pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
+    pub fn help(mut self, help: impl Into<String>) -> Self {
         self.help = Some(help.into());
         self
     }
 
     /// The path that the author most likely meant.
-    #[must_use]
     pub(crate) fn intended_field(mut self, path: impl Into<FieldPath>) -> Self {
         self.intended_field = Some(path.into());
         self
     }
 
     /// Records a field that the finding depends on. May be called several times.
-    #[must_use]
     pub(crate) fn needs(mut self, path: impl Into<FieldPath>) -> Self {
         self.needs.push(path.into());
         self
@@ -159,14 +153,14 @@ impl FindingBuilder {
 
     /// Adds a label in the same file.
     #[must_use]
-    pub(crate) fn also(mut self, span: Span, text: impl Into<String>) -> Self {
+    pub fn also(mut self, span: Span, text: impl Into<String>) -> Self {
         self.related.push((None, span, text.into()));
         self
     }
 
     /// Adds a label in another file.
     #[must_use]
-    pub(crate) fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
+    pub fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
         self.related.push((Some(place.file), place.span, text.into()));
         self
     }
@@ -191,13 +185,11 @@ impl FindingBuilder {
     }
 
     /// Attaches a fix that preserves the author's intent.
-    #[must_use]
     pub(crate) fn safe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, true, edits)
     }
 
     /// Attaches a fix that needs review.
-    #[must_use]
     pub(crate) fn unsafe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, false, edits)
     }
@@ -244,19 +236,16 @@ impl FindingBuilder {
     }
 
     /// Names the entries that have the problem, if one finding stands for all of them.
-    #[must_use]
     pub(crate) fn members<'n>(self, names: impl Iterator<Item = &'n str>) -> Self {
         Self { members: names.map(str::to_owned).collect(), ..self }
     }
 
     /// Adds an unsafe fix that removes the reported field, if the manifest has it at that path.
-    #[must_use]
     pub(crate) fn removable(self) -> Self {
         Self { removal: Some(Removal::Field), ..self }
     }
 
     /// Like [`Self::removable`], for the list item that contains the reported field.
-    #[must_use]
     pub(crate) fn removable_item(self) -> Self {
         Self { removal: Some(Removal::Item), ..self }
     }
@@ -323,14 +312,12 @@ impl<'a> ParentContext<'a> {
     }
 
     /// Marks the merged profile as the one being validated.
-    #[must_use]
     pub(crate) fn merged(self) -> Self {
         Self { merged: true, ..self }
     }
 
     /// Reports the findings of general rules as admission errors. Unless `how` is empty, their
     /// messages start with it, as in "after merging with the parent".
-    #[must_use]
     pub(crate) fn how(self, how: &'static str) -> Self {
         Self { how: Some(how), ..self }
     }
@@ -378,7 +365,6 @@ impl<'a> Reporter<'a> {
     }
 
     /// Sets the changes that a webhook made before validation.
-    #[must_use]
     pub(crate) fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
         Self { mutation: rewriting, ..self }
     }

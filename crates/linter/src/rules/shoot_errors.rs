@@ -1,10 +1,11 @@
 //! Maps every Shoot admission error to the rule that reports it.
 
-use crate::gardener::provider::shoots::ShootWebhookErrorKind;
-use crate::gardener::shoot::{ShootError, ShootErrorReason};
-use crate::linter::rules::provider::{disallowed_in_shoot, unsupported_pool_setting};
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::shoot::{
+use cpcap_gardener::provider::shoots::ShootWebhookErrorKind;
+use cpcap_gardener::shoot::{ShootError, ShootErrorReason};
+
+use crate::rules::provider::{disallowed_in_shoot, unsupported_pool_setting};
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::shoot::{
     bad_node_count, bad_profile_reference, bad_rollout_budget, disabled_in_place_updates,
     duplicate_name, forbidden_profile_move, immutable_field, inactive_kubernetes_version,
     incompatible_machine_image, internal_provider_config, kubernetes_skew, kubernetes_version_step,
@@ -18,11 +19,10 @@ use crate::linter::rules::shoot::{
     unmet_kubelet_constraint, unresolvable_kubernetes_version, unsupported_cri, unsupported_value,
     volume_too_small, workerless_setting, workers_come_or_go,
 };
-use crate::linter::rules::{FindingBuilder, Rule, ShootView};
+use crate::rules::{FindingBuilder, Rule, ShootView};
 
 /// Returns the rule and report for an error, or `None` if the rest of the object makes it
 /// uncertain.
-#[must_use]
 #[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
 pub(crate) fn report_error<'a>(
     shoot: &ShootView<'a>,
@@ -41,9 +41,7 @@ pub(crate) fn report_error<'a>(
             (&no_default_image::RULE, no_default_image::report(view, reason)?)
         }
 
-        ShootErrorReason::NoProfile { .. } => {
-            (&missing_profile::RULE, missing_profile::report(view))
-        }
+        ShootErrorReason::NoProfile => (&missing_profile::RULE, missing_profile::report(view)),
         ShootErrorReason::Missing(what) => {
             (&missing_value::RULE, missing_value::report(view, *what))
         }

@@ -1,11 +1,12 @@
 //! Suggestions for misspelled rule names in flags, configuration and suppressions.
 
-use crate::base::model::spelling::near;
-use crate::linter::rules::{self, Rule};
+use cpcap_base::model::spelling::near;
+
+use crate::rules::{self, Rule};
 
 /// Suggests rules with this name in any group, or else the most similar rule or group name.
 #[must_use]
-pub(crate) fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
+pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
     let bare = |rule: &Rule| rule.name.split_once('/').map(|(_, name)| name);
     let exact_matches: Vec<String> = rules::all()
         .filter(|rule| bare(rule) == Some(text))
@@ -22,7 +23,7 @@ pub(crate) fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>)
 }
 
 /// All valid rule selectors: rule names, group names and `all`.
-pub(crate) fn selectors() -> impl Iterator<Item = &'static str> {
+pub fn selectors() -> impl Iterator<Item = &'static str> {
     rules::all().flat_map(|rule| [rule.name, rule.group()]).chain(["all"])
 }
 
@@ -34,7 +35,7 @@ mod tests {
     #[ignore = "slow sweep"]
     fn suggests_rules_from_any_group() {
         let suggest = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
-        for rule in crate::linter::rules::all() {
+        for rule in crate::rules::all() {
             let wrong = rule.name.replacen('-', "", 1) + "x";
             assert_eq!(suggest(&wrong), format!("did you mean `{}`?", rule.name), "{wrong}");
         }

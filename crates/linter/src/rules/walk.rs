@@ -3,14 +3,15 @@
 
 use std::collections::HashSet;
 
-use crate::base::model::cloudprofile::{
+use cpcap_base::model::cloudprofile::{
     Capability, CloudProfile, ExpirableVersion, Flavor, MachineImage, MachineImageVersion,
     MachineType, VolumeType,
 };
-use crate::base::model::path::Path;
-use crate::base::release::{Behavior, GardenerRelease};
-use crate::gardener::capability::Definition;
-use crate::linter::rules::{ProfileView, ValidatedPart, messages, paths};
+use cpcap_base::model::path::Path;
+use cpcap_base::release::{Behavior, GardenerRelease};
+use cpcap_gardener::capability::Definition;
+
+use crate::rules::{ProfileView, ValidatedPart, messages, paths};
 
 /// The list that contains a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -3,11 +3,11 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
-use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::Finding;
-use crate::base::secrets::{FileKind, MaskedSource, may_hold_secrets};
-use crate::base::source::{FileId, Span};
-use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::finding::Finding;
+use cpcap_base::secrets::{FileKind, MaskedSource, may_hold_secrets};
+use cpcap_base::source::{FileId, Span};
+use cpcap_base::yaml::{NodeId, NodeKind, Tree, TreeStep};
 
 /// The keys that identify a list entry, in order of preference.
 const NAME_KEYS: [&str; 3] = ["name", "version", "key"];
@@ -20,7 +20,7 @@ type Quote<'a> = dyn FnMut(Range<usize>) -> String + 'a;
 
 /// Sets each finding's anchor: its key path, with list entries identified by name, and the source
 /// text without its secrets. `files` must include every file that the findings point into.
-pub(crate) fn anchor_findings<'f, 's: 'f>(
+pub fn anchor_findings<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
 ) {

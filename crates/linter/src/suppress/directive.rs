@@ -1,8 +1,8 @@
 //! Parses suppressions: `cpcap: ignore[rule, rule] reason` in comments, and `rule, rule` in
 //! annotations.
 
-use crate::base::model::spelling::near;
-use crate::base::source::Span;
+use cpcap_base::model::spelling::near;
+use cpcap_base::source::Span;
 
 /// The prefix of a suppression comment, before the colon.
 pub(super) const NAME: &str = "cpcap";

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::config::selector_specificity;
+use cpcap_base::finding::{Finding, Subject, SubjectId};
+use cpcap_base::source::{FileId, Place, Source, Sources, Span};
+use cpcap_base::yaml::{self, Comment, NodeValue};
+
 use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, SuppressionSelector};
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::analysis::source_map::SourceMap;
-use crate::base::config::selector_specificity;
-use crate::base::finding::{Finding, Subject, SubjectId};
-use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::base::yaml::{self, Comment, NodeValue};
 
 /// The annotation that suppresses findings for an object.
 const ANNOTATION: &str = "cpcap/ignore";
@@ -54,7 +55,7 @@ pub enum SuppressionScope {
 
 /// All suppressions of a run, indexed by scope.
 #[derive(Debug, Default)]
-pub(crate) struct SuppressionIndex {
+pub struct SuppressionIndex {
     /// In file order.
     pub all: Vec<Suppression>,
     by_line: HashMap<(FileId, usize), Vec<usize>>,
@@ -68,7 +69,7 @@ pub(crate) struct SuppressionIndex {
 impl SuppressionIndex {
     /// Collects the suppressions in these files and objects.
     #[must_use]
-    pub(crate) fn new<'f, 't: 'f>(
+    pub fn new<'f, 't: 'f>(
         files: impl Iterator<Item = &'f ParsedFile<'t>>,
         items: impl Iterator<Item = &'f DecodedObject<'t>>,
         sources: &Sources,
@@ -102,11 +103,7 @@ impl SuppressionIndex {
         self.all.push(suppression);
     }
 
-    pub(crate) fn remove_suppressed(
-        &mut self,
-        findings: &mut Vec<Finding>,
-        sources: &Sources,
-    ) -> usize {
+    pub fn remove_suppressed(&mut self, findings: &mut Vec<Finding>, sources: &Sources) -> usize {
         let before = findings.len();
         if !self.all.is_empty() {
             findings.retain(|finding| !self.suppresses(finding, finding.place, sources));

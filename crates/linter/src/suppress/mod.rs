@@ -5,6 +5,8 @@ mod anchor;
 mod directive;
 mod index;
 
-pub(crate) use anchor::{anchor_findings, build_anchor};
+pub use anchor::anchor_findings;
+pub(crate) use anchor::build_anchor;
 pub(crate) use directive::{DirectiveError, SelectorState, SuppressionSelector};
-pub(crate) use index::{Suppression, SuppressionIndex, SuppressionScope};
+pub(crate) use index::Suppression;
+pub use index::{SuppressionIndex, SuppressionScope};

@@ -2,22 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile};
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::{self, EntryKey, EntryKind};
+use cpcap_base::finding::{Edit, Finding};
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::source::Span;
+use cpcap_base::text::detect_newline;
+use cpcap_ops::lint::fix::{Patch, is_kept};
+use cpcap_ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 use lsp_types::{CodeAction, CodeActionKind, Command, Diagnostic, Range, TextEdit};
 use serde_json::json;
 
 use super::positions::touches_cursor;
 use super::workspace_edit::{DocumentUris, build_workspace_edit, to_text_edits};
 use super::{DocumentAnalysis, PositionConverter};
-use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile};
-use crate::analysis::messages;
-use crate::analysis::uses::{self, EntryKey, EntryKind};
-use crate::base::finding::{Edit, Finding};
-use crate::base::model::time::Time;
-use crate::base::sanitize::escape_line;
-use crate::base::source::Span;
-use crate::base::text::detect_newline;
-use crate::ops::lint::fix::{Patch, is_kept};
-use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 
 /// A code action request.
 #[derive(Clone, Copy)]
@@ -54,7 +54,6 @@ const MAX_FINDINGS: usize = 50;
 pub(crate) const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
 
 /// The code actions for a range. `findings` pairs each finding in the file with its diagnostic.
-#[must_use]
 pub(crate) fn actions(
     request: &ActionRequest<'_>,
     findings: &[(&Finding, Diagnostic)],
@@ -347,5 +346,5 @@ fn preserves_meaning(lines: &[&Edit], file: &ParsedFile<'_>) -> bool {
 #[cfg(test)]
 std::thread_local! {
     /// The number of times a file was reparsed to verify comments.
-    pub static READINGS: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
+    pub(crate) static READINGS: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
 }

@@ -1,10 +1,10 @@
 //! Embeds command output in Markdown code blocks.
 
-use crate::analysis::profile_errors::ProfileError;
-use crate::output::markdown::escape_paragraph;
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::unknown::describe_error;
-use crate::output::{self, Document};
+use cpcap_analysis::profile_errors::ProfileError;
+use cpcap_output::Document;
+use cpcap_output::markdown::escape_paragraph;
+use cpcap_output::views::match_::MatchDisplayOptions;
+use cpcap_output::views::unknown::describe_error;
 
 /// The number of columns that fit in a hover window.
 const WIDTH: usize = 80;
@@ -15,7 +15,7 @@ pub(super) const HOVER_OPTIONS: MatchDisplayOptions =
 
 /// Renders a document as a fenced code block.
 pub(super) fn format_code_block(document: &Document) -> String {
-    let text = document.text(output::TerminalOptions { width: WIDTH, color: false });
+    let text = document.text(cpcap_output::TerminalOptions { width: WIDTH, color: false });
     format!("```text\n{}\n```", text.trim().replace("```", "'''"))
 }
 

@@ -1,9 +1,10 @@
 //! The report of `cpcap lsp --check`.
 
+use cpcap_analysis::messages;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_output::{ColumnWidths, DefinitionEntry, Document, DocumentTable};
+
 use super::PositionEncoding;
-use crate::analysis::messages;
-use crate::base::model::object::ObjectKind;
-use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentTable};
 
 /// The maximum number of file names to list.
 const MAX_FILE_NAMES: usize = 8;
@@ -54,7 +55,7 @@ impl FolderReport {
         let mut document = Document::default();
         document.list(self.facts());
         document.blank();
-        document.push(crate::output::DocumentBlock::Table(self.feature_table()));
+        document.push(cpcap_output::DocumentBlock::Table(self.feature_table()));
         document.remark(|document| {
             document.blank();
             document.paragraph(0, self.verdict());

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_base::model::schema::{Shape, Type};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeKind, Tree};
+
 use super::fields::{EnclosingNode, enclosing_nodes};
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::base::model::schema::{Shape, Type};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeKind, Tree};
 
 /// The line under the cursor.
 #[derive(Clone, Copy)]

@@ -1,5 +1,10 @@
 //! Completion of field names, values and list entries.
 
+use cpcap_base::model::schema::{Field, Shape};
+use cpcap_base::sanitize::escape_line as clean;
+use cpcap_base::source::Span;
+use cpcap_edit::quote_like;
+use cpcap_output::schemas;
 use lsp_types::{
     CompletionItem, CompletionItemKind, CompletionTextEdit, Documentation, InsertTextFormat,
     InsertTextMode, MarkupContent, MarkupKind, TextEdit,
@@ -10,11 +15,6 @@ use super::completion_context::{block_context, flow_context, parse_line};
 use super::hover::{describe_field, describe_field_type};
 use super::snippets::{EntrySnippet, build_snippet};
 use super::values::{list_key_candidates, list_value_candidates};
-use crate::base::model::schema::{Field, Shape};
-use crate::base::sanitize::escape_line as clean;
-use crate::base::source::Span;
-use crate::edit::quote_like;
-use crate::output::schemas;
 
 /// The completions at an offset. Set `with_placeholders` if the client supports snippets.
 #[must_use]

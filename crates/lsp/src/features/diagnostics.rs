@@ -1,5 +1,11 @@
 //! Converts findings to LSP diagnostics.
 
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::manual::rule_url;
+use cpcap_base::sanitize::escape_prose;
+use cpcap_base::source::{FileId, Source, Sources, Span};
+use cpcap_linter::rules::{self, RuleRole};
+use cpcap_output::findings::{FoldedFinding, fold_consequences};
 use lsp_types::{
     CodeDescription, Diagnostic, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag,
     Location, NumberOrString, Uri,
@@ -7,16 +13,9 @@ use lsp_types::{
 
 use super::workspace_edit::DocumentUris;
 use super::{PositionConverter, PositionEncoding};
-use crate::base::finding::{Finding, Severity};
-use crate::base::manual::rule_url;
-use crate::base::sanitize::escape_prose;
-use crate::base::source::{FileId, Source, Sources, Span};
-use crate::linter::rules::{self, RuleRole};
-use crate::output::findings::{FoldedFinding, fold_consequences};
 
 /// The diagnostics of one file. Secondary locations become related information, and the findings that
 /// follow from another one are only counted there.
-#[must_use]
 pub(crate) fn diagnostics(
     findings: &[Finding],
     file: FileId,
@@ -77,7 +76,6 @@ pub(crate) struct ConfigDiagnostic {
 }
 
 /// Converts configuration errors to diagnostics.
-#[must_use]
 pub(crate) fn config_diagnostics(
     problems: impl Iterator<Item = ConfigDiagnostic>,
     source: &Source,

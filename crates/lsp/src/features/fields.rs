@@ -1,12 +1,12 @@
 //! Finds the YAML nodes that enclose an offset, with their schema types.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::schema::{Field, Shape, Type, root};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, TreeStep};
-use crate::gardener::shoot::validation::{ConfigSection, Extension};
-use crate::output::schemas;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::schema::{Field, Shape, Type, root};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, TreeStep};
+use cpcap_gardener::shoot::validation::{ConfigSection, Extension};
+use cpcap_output::schemas;
 
 /// A node on the path from an object's root to an offset.
 #[derive(Clone, Copy, Debug)]

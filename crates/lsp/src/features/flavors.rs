@@ -1,19 +1,20 @@
 //! Hover text for flavors, in `spec.machineImages` or `providerConfig`.
 
+use cpcap_analysis::embedded::string_field;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::profile_errors::AnswerKind;
+use cpcap_base::model::cloudprofile::read_capabilities;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_gardener::flavor_map::{FlavorMap, list_regions};
+use cpcap_gardener::matching::Matcher;
+use cpcap_output::markdown::escape_paragraph;
+use cpcap_output::views::match_ as table;
+use cpcap_output::views::unknown::describe_unknown;
+
 use super::DocumentAnalysis;
 use super::blocks::{HOVER_OPTIONS, format_code_block};
 use super::fields::EnclosingNode;
-use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::profile_errors::AnswerKind;
-use crate::base::model::cloudprofile::read_capabilities;
-use crate::base::model::cursor::Cursor;
-use crate::gardener::flavor_map::{FlavorMap, list_regions};
-use crate::gardener::matching::Matcher;
-use crate::lsp::features::blocks::format_error;
-use crate::output::markdown::escape_paragraph;
-use crate::output::views::match_ as table;
-use crate::output::views::unknown::describe_unknown;
+use crate::features::blocks::format_error;
 
 /// Maximum number of flavors described at once.
 const MAX_FLAVORS: usize = 4;

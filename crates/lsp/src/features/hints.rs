@@ -1,19 +1,19 @@
 //! Inlay hints: relative dates, Shoot defaults and each worker pool's selected flavor.
 
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::escape_line as clean;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_ops::resolve::{PoolFlavor, ResolvedShoot, ResolvedValue};
+use cpcap_output::views::resolve::describe_default;
 use lsp_types::{InlayHint, InlayHintLabel, InlayHintTooltip, Range};
 
 use super::positions::touches_cursor;
 use super::{DocumentAnalysis, HintOptions, pools};
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::messages::pluralize;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::model::time::Time;
-use crate::base::sanitize::escape_line as clean;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::ops::resolve::{PoolFlavor, ResolvedShoot, ResolvedValue};
-use crate::output::views::resolve::describe_default;
 
 /// A hint to show after an offset.
 struct PendingHint {
@@ -23,7 +23,6 @@ struct PendingHint {
 }
 
 /// The inlay hints in a range.
-#[must_use]
 pub(crate) fn hints(
     analysis: &DocumentAnalysis<'_>,
     range: Range,

@@ -1,6 +1,23 @@
 //! Hovers: field documentation, and the output of `match`, `resolve` and `uses` for profile
 //! entries.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_analysis::profile_errors::ErrorScope;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::uses::UsageIndex;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::schema::{Field, Shape, Type};
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
+use cpcap_linter::lint::describe_uncertainty;
+use cpcap_ops::match_::{HardwareSplit, MappedResult, MatchQuery, MatchResult, QueryResult};
+use cpcap_output::markdown::escape_paragraph;
+use cpcap_output::schemas;
+use cpcap_output::views::unknown::describe_unknown;
+use cpcap_output::views::{match_ as table, resolve as resolve_view, uses as uses_view};
 use lsp_types::{Hover, HoverContents, MarkupContent, MarkupKind};
 
 use super::blocks::{HOVER_OPTIONS, format_code_block};
@@ -8,24 +25,7 @@ use super::fields::enclosing_nodes;
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences, to_entry_key};
 use super::positions::touches_cursor;
 use super::{DocumentAnalysis, flavors, pools};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::analysis::profile_errors::ErrorScope;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::uses::UsageIndex;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::schema::{Field, Shape, Type};
-use crate::base::model::shoot::Shoot;
-use crate::base::source::Span;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
-use crate::linter::lint::describe_uncertainty;
-use crate::lsp::features::blocks::format_error;
-use crate::ops::match_::{HardwareSplit, MappedResult, MatchQuery, MatchResult, QueryResult};
-use crate::output::markdown::escape_paragraph;
-use crate::output::schemas;
-use crate::output::views::unknown::describe_unknown;
-use crate::output::views::{match_ as table, resolve as resolve_view, uses as uses_view};
+use crate::features::blocks::format_error;
 
 /// The hover at an offset, as Markdown.
 #[must_use]
@@ -200,8 +200,9 @@ fn describe_symbol<'v>(
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
                 let both = |result: &MappedResult<'_>| {
-                    let artifacts =
-                        table::artifacts(result, HOVER_OPTIONS).as_ref().map(format_code_block);
+                    let artifacts = table::render_by_machine_type(result, HOVER_OPTIONS)
+                        .as_ref()
+                        .map(format_code_block);
                     std::iter::once(render_match(result)).chain(artifacts).collect()
                 };
                 run_match(analysis, profile, names, None, both).unwrap_or_default()
@@ -355,7 +356,7 @@ fn describe_capability(
     let Some(value) = value else {
         return Some(text);
     };
-    let has = |capabilities: &crate::base::model::cloudprofile::Capabilities<'_>| {
+    let has = |capabilities: &cpcap_base::model::cloudprofile::Capabilities<'_>| {
         let declared = capabilities.iter().find(|capability| *capability.name == name);
         declared.is_none_or(|capability| {
             capability.values.iter().any(|supported| supported.value == value)

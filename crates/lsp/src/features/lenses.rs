@@ -2,12 +2,12 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::ObjectSpec;
+use cpcap_analysis::messages::pluralize;
 use lsp_types::{CodeLens, Command};
 
 use super::DocumentAnalysis;
 use super::occurrences::{ProfileSymbol, find_occurrences};
-use crate::analysis::landscape::ObjectSpec;
-use crate::analysis::messages::pluralize;
 
 /// One lens for each entry that at least one Shoot uses.
 #[must_use]

@@ -1,22 +1,21 @@
 //! Document links from profile references to profiles, and from suppression comments to rule
 //! documentation.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::manual::rule_url;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_linter::rules;
+use cpcap_linter::suppress::SuppressionIndex;
 use lsp_types::{DocumentLink, Uri};
 use serde_json::json;
 
 use super::DocumentAnalysis;
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
 use super::workspace_edit::DocumentUris;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::manual::rule_url;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::linter::rules;
-use crate::linter::suppress::SuppressionIndex;
 
 /// The links in a file. Without a documentation URL, a rule link carries the rule name in `data`
 /// and is resolved later.
-#[must_use]
 pub(crate) fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<DocumentLink> {
     let mut links: Vec<(Span, DocumentLink)> = Vec::new();
     for item in &analysis.items {
@@ -83,7 +82,6 @@ fn find_profile_uri<'v>(
 }
 
 /// A rule's documentation, as Markdown.
-#[must_use]
 pub(crate) fn page(rule: &str) -> Option<&'static str> {
     rules::find(rule).map(|rule| rule.docs)
 }

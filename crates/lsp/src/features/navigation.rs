@@ -1,13 +1,13 @@
 //! Go to definition, find references and document highlights.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::source::FileId;
 use lsp_types::{Location, Range};
 
 use super::occurrences::{SymbolOccurrence, find_occurrences};
 use super::positions::touches_cursor;
 use super::workspace_edit::DocumentUris;
 use super::{DocumentAnalysis, PositionConverter};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::source::FileId;
 
 impl<'v> DocumentAnalysis<'v> {
     /// The symbol at an offset, and the object that contains it.
@@ -58,7 +58,6 @@ impl<'v> DocumentAnalysis<'v> {
 }
 
 /// The definitions of the symbol at an offset, with the child's before the parent's.
-#[must_use]
 pub(crate) fn definitions(
     analysis: &DocumentAnalysis<'_>,
     byte: u32,
@@ -83,7 +82,6 @@ pub(crate) fn definitions(
 
 /// The references to the symbol at an offset, in its profile, children and Shoots. `declared`
 /// includes the definitions.
-#[must_use]
 pub(crate) fn references(
     analysis: &DocumentAnalysis<'_>,
     byte: u32,
@@ -110,7 +108,6 @@ pub(crate) fn references(
 }
 
 /// The occurrences in this file of the symbol at an offset.
-#[must_use]
 pub(crate) fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
     let Some((occurrence, item)) = analysis.find_occurrence_at(byte) else {
         return Vec::new();

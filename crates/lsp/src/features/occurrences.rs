@@ -1,14 +1,14 @@
 //! Finds the definitions of, and references to, profile entries in an object.
 
-use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::{EntryKey, EntryKind, UsageIndex};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::schema::{Shape, root};
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
-use crate::output::schemas;
+use cpcap_analysis::embedded::string_field;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::{EntryKey, EntryKind, UsageIndex};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::schema::{Shape, root};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+use cpcap_output::schemas;
 
 /// Something that a profile defines and other fields can reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -27,7 +27,6 @@ impl Default for HintOptions {
 impl HintOptions {
     /// Applies client settings, which may be nested under `cpcap`. Invalid values are ignored and
     /// returned as warnings.
-    #[must_use]
     pub(crate) fn with(mut self, settings: &Json) -> (Self, Vec<String>) {
         let section = settings.get(SECTION).unwrap_or(settings);
         let mut warnings = Vec::new();

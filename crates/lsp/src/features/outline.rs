@@ -1,16 +1,16 @@
 //! Document symbols, folding ranges and selection ranges.
 
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::sanitize::escape_name;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 use lsp_types::{
     DocumentSymbol, FoldingRange, FoldingRangeKind, Position, SelectionRange, SymbolKind,
 };
 
 use super::positions::touches_cursor;
 use super::{DocumentAnalysis, PositionConverter};
-use crate::analysis::landscape::ParsedFile;
-use crate::base::sanitize::escape_name;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 /// The keys whose value labels a list item.
 const NAMES: [&str; 3] = ["name", "version", "key"];
@@ -160,7 +160,6 @@ fn last_line(file: &ParsedFile<'_>, span: Span) -> u32 {
 }
 
 /// The enclosing nodes of each position, innermost first.
-#[must_use]
 pub(crate) fn selections(
     analysis: &DocumentAnalysis<'_>,
     cursors: &[Position],

@@ -1,14 +1,15 @@
 //! Locates and resolves the worker pool under the cursor.
 
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_analysis::profile_errors::{ShootQuestion, UnknownAnswer};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeValue};
+use cpcap_ops::resolve::{ResolvedShoot, resolve_single_shoot};
+
 use super::DocumentAnalysis;
 use super::fields::EnclosingNode;
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::analysis::profile_errors::{ShootQuestion, UnknownAnswer};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue};
-use crate::ops::resolve::{ResolvedShoot, resolve_single_shoot};
 
 /// The index and node of the enclosing worker pool.
 pub(super) fn find_pool(

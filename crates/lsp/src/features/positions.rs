@@ -1,8 +1,7 @@
 //! Converts between byte offsets and LSP positions, in the negotiated encoding.
 
+use cpcap_base::source::{Source, Span};
 use lsp_types::{Position, PositionEncodingKind, Range};
-
-use crate::base::source::{Source, Span};
 
 /// Whether a cursor at `byte` is inside `span` or at one of its ends.
 pub(super) fn touches_cursor(span: Span, byte: u32) -> bool {
@@ -24,13 +23,11 @@ impl PositionEncoding {
     pub(crate) const ALL: [Self; 2] = [Self::Utf8, Self::Utf16];
 
     /// Picks the preferred encoding among those that the client offers.
-    #[must_use]
     pub(crate) fn of(available: &[PositionEncodingKind]) -> Self {
         if available.contains(&PositionEncodingKind::UTF8) { Self::Utf8 } else { Self::Utf16 }
     }
 
     /// Its name in the protocol.
-    #[must_use]
     pub(crate) fn kind(self) -> PositionEncodingKind {
         match self {
             Self::Utf8 => PositionEncodingKind::UTF8,
@@ -54,7 +51,6 @@ impl<'s> PositionConverter<'s> {
     }
 
     /// The file.
-    #[must_use]
     pub(crate) fn source(&self) -> &'s Source {
         self.source
     }
@@ -74,7 +70,6 @@ impl<'s> PositionConverter<'s> {
     }
 
     /// The range of a span.
-    #[must_use]
     pub(crate) fn range(&self, span: Span) -> Range {
         Range::new(self.position(span.start), self.position(span.end))
     }
@@ -105,7 +100,6 @@ impl<'s> PositionConverter<'s> {
     }
 
     /// The span of a range. A reversed range becomes empty.
-    #[must_use]
     pub(crate) fn span(&self, range: Range) -> Span {
         let start = self.byte(range.start);
         Span { start, end: self.byte(range.end).max(start) }

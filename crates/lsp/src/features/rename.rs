@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt;
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{InputFile, ParsedFile, parse_files};
+use cpcap_analysis::messages;
+use cpcap_base::finding::{Edit, Finding, Severity};
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::{Protection, quote_like};
+use cpcap_linter::lint::lint_as_update;
+use cpcap_ops::lint::fix::Patch;
 use lsp_types::{Range, WorkspaceEdit};
 
 use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
 use super::workspace_edit::{DocumentUris, build_workspace_edit, to_text_edits};
 use super::{DocumentAnalysis, PositionConverter};
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
-use crate::analysis::messages;
-use crate::base::finding::{Edit, Finding, Severity};
-use crate::base::source::{FileId, Sources};
-use crate::edit::{Protection, quote_like};
-use crate::linter::lint::lint_as_update;
-use crate::ops::lint::fix::Patch;
 
 /// Why a symbol cannot be renamed.
 #[derive(Debug)]

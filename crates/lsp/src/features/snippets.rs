@@ -1,11 +1,12 @@
 //! Snippets for new versions, flavors and machine types, modelled on neighbouring entries.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cloudprofile::{CapabilityDefinition, CloudProfile};
+use cpcap_base::yaml::{NodeId, NodeKind, Tree};
+use cpcap_edit::{Fragment, FragmentEntry, SourceLayout, block_list, quote_like};
+
 use super::DocumentAnalysis;
 use super::completion_context::{CompletionContext, CursorLine};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile};
-use crate::base::yaml::{NodeId, NodeKind, Tree};
-use crate::edit::{Fragment, FragmentEntry, SourceLayout, block_list, quote_like};
 
 /// A new entry.
 pub(super) struct EntrySnippet {

@@ -1,9 +1,9 @@
 //! Applies the client's edits to a buffer.
 
+use cpcap_base::source::Source;
 use lsp_types::TextDocumentContentChangeEvent;
 
 use super::{PositionConverter, PositionEncoding};
-use crate::base::source::Source;
 
 /// Applies changes in order. A change without a range replaces the whole buffer.
 #[must_use]

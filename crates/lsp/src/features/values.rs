@@ -1,22 +1,23 @@
 //! Completion candidates that come from a profile: capabilities, machine types, versions and so on.
 
+use cpcap_analysis::embedded::string_field;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::schema::Shape;
+use cpcap_base::model::shoot::Worker;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::NodeId;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+use cpcap_gardener::image_selection::PoolPlacement;
+use cpcap_gardener::shoot::validation::Extension;
+
 use super::DocumentAnalysis;
 use super::completion_context::CompletionContext;
 use super::fields::find_shoot_config;
-use crate::analysis::embedded::string_field;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::schema::Shape;
-use crate::base::model::shoot::Worker;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::NodeId;
-use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::gardener::image_selection::PoolPlacement;
-use crate::gardener::shoot::validation::Extension;
 
 /// The fields in which an add-on's configuration names an entry of `spec.resources`.
 const RESOURCE_REFERENCES: [&str; 6] = [
@@ -178,7 +179,7 @@ fn list_machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
     let usable = spec.machine_types.iter().filter(|machine| *machine.usable != Some(false));
     usable
         .map(|machine| {
-            let text = |amount: Option<&crate::base::model::quantity::Quantity>| {
+            let text = |amount: Option<&cpcap_base::model::quantity::Quantity>| {
                 amount.map_or_else(String::new, ToString::to_string)
             };
             let detail = format!(

@@ -3,18 +3,19 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
-use super::{PositionConverter, PositionEncoding};
-use crate::analysis::landscape::{
+use cpcap_analysis::landscape::{
     DecodedObject, InputFile, Landscape, ObjectSpec, ParsedFile, parse_files,
 };
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::uses::UsageIndex;
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::{FileId, Place, Sources};
-use crate::linter::lint::validate_profiles;
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::uses::UsageIndex;
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_linter::lint::validate_profiles;
+
+use super::{PositionConverter, PositionEncoding};
 
 /// An open document with its references resolved.
 pub struct DocumentAnalysis<'v> {
@@ -68,7 +69,6 @@ pub fn analyze_document<T>(
 }
 
 /// Whether the document contains a Shoot.
-#[must_use]
 pub(crate) fn has_shoots(analysis: &DocumentAnalysis<'_>) -> bool {
     analysis.items.iter().any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
 }

@@ -2,15 +2,15 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::source::FileId;
+use cpcap_edit::Protection;
 use lsp_types::{
     DocumentChanges, OneOf, OptionalVersionedTextDocumentIdentifier, TextDocumentEdit, TextEdit,
     Uri, WorkspaceEdit,
 };
 
 use super::PositionConverter;
-use crate::base::finding::Edit;
-use crate::base::source::FileId;
-use crate::edit::Protection;
 
 /// How the client identifies documents.
 pub(crate) trait DocumentUris {

@@ -3,15 +3,16 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
+use cpcap_analysis::landscape::kustomize::{is_kustomization, listed_patches};
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::FileId;
+use cpcap_base::yaml;
+use cpcap_linter::lint::{LintOutcome, lint_with_context};
+use cpcap_linter::rules::yaml::unrendered_template;
+
 use super::LoadedFolder;
-use crate::analysis::landscape::kustomize::{is_kustomization, listed_patches};
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::base::model::time::Time;
-use crate::base::source::FileId;
-use crate::base::yaml;
-use crate::linter::lint::{LintOutcome, lint_with_context};
-use crate::linter::rules::yaml::unrendered_template;
-use crate::lsp::rendering::RenderedFolder;
+use crate::rendering::RenderedFolder;
 
 impl LoadedFolder {
     pub(super) fn is_kustomization(&self, file: FileId) -> bool {
@@ -38,7 +39,7 @@ impl LoadedFolder {
         }
     }
 
-    pub(in crate::lsp) fn set_rendered(&mut self, rendered: Rc<RenderedFolder>) {
+    pub(crate) fn set_rendered(&mut self, rendered: Rc<RenderedFolder>) {
         for input in std::mem::take(&mut self.rendered_profiles).concat() {
             self.remove_source(input.file);
         }
@@ -80,7 +81,7 @@ impl LoadedFolder {
     }
 
     /// Returns the primary and the context files of one lint run for each landscape of the `files`.
-    pub(in crate::lsp) fn group_by_landscape(
+    pub(crate) fn group_by_landscape(
         &self,
         files: &[FileId],
     ) -> Vec<(Vec<InputFile>, Vec<InputFile>)> {
@@ -98,7 +99,7 @@ impl LoadedFolder {
     }
 
     /// Lints some files, with the rest of their landscapes or of the folder as context.
-    pub(in crate::lsp) fn lint_files(&self, files: &[FileId], now: Time) -> LintOutcome {
+    pub(crate) fn lint_files(&self, files: &[FileId], now: Time) -> LintOutcome {
         let settings = self.settings_at(now);
         let groups = self.group_by_landscape(files);
         let mut outcomes = groups.iter().map(|(primary, context)| {

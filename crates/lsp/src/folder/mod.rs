@@ -6,26 +6,27 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::Settings;
-use crate::base::model::time::Time;
-use crate::base::source::{FileId, Source, Sources};
-use crate::base::yaml::decode_text;
-use crate::host::Io;
-use crate::host::paths::normalize_path;
-use crate::input::inputs::{self, absolute_name};
-use crate::input::patches::find_kustomization;
-use crate::input::runner::{InputRequest, LoadedInputs, Loader};
-use crate::input::settings;
-use crate::input::settings::LoadedConfig;
-use crate::linter::lint::LintOutcome;
-use crate::lsp::args::LspArgs;
-use crate::lsp::catalog_files::CatalogStamp;
-use crate::lsp::environment::ServerEnvironment;
-use crate::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
-use crate::lsp::rendering::RenderedFolder;
-use crate::ops::lint::fix::{FixJob, fix};
-use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Settings;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_base::yaml::decode_text;
+use cpcap_host::Io;
+use cpcap_host::paths::normalize_path;
+use cpcap_input::inputs::{self, absolute_name};
+use cpcap_input::patches::find_kustomization;
+use cpcap_input::runner::{InputRequest, LoadedInputs, Loader};
+use cpcap_input::settings;
+use cpcap_input::settings::LoadedConfig;
+use cpcap_linter::lint::LintOutcome;
+use cpcap_ops::lint::fix::{FixJob, fix};
+use cpcap_ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
+
+use crate::args::LspArgs;
+use crate::catalog_files::CatalogStamp;
+use crate::environment::ServerEnvironment;
+use crate::features::{DocumentAnalysis, PositionEncoding, analyze_document};
+use crate::rendering::RenderedFolder;
 
 /// The files with which a document is analysed.
 #[derive(Clone, Copy)]

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::source_map::compare_sources;
+use cpcap_base::line_diff::follow_line;
+use cpcap_base::source::Source;
 use lsp_types::Diagnostic;
 
 use super::RenderedFolder;
-use crate::analysis::source_map::compare_sources;
-use crate::base::line_diff::follow_line;
-use crate::base::source::Source;
-use crate::lsp::features::{self, PositionEncoding};
-use crate::lsp::uris::ClientDocuments;
+use crate::features::{self, PositionEncoding};
+use crate::uris::ClientDocuments;
 
 impl RenderedFolder {
     /// Appends the findings in `buffer` that `diagnostics` lacks. Those on an edited line wait for the next render.
-    pub(in crate::lsp) fn add_diagnostics(
+    pub(crate) fn add_diagnostics(
         &self,
         buffer: &Source,
         encoding: PositionEncoding,

@@ -11,8 +11,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, JoinHandle};
 
+use cpcap_host::cutoff::with_cutoff;
+
 use super::environment::ServerEnvironment;
-use crate::host::cutoff::with_cutoff;
 pub(super) use result::{RenderTask, RenderedFolder};
 
 /// As for the main thread, which parses the same documents.

@@ -4,24 +4,25 @@ use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{Landscape, parse_files};
-use crate::base::config::{Preview, Settings};
-use crate::base::finding::Finding;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{Source, Sources};
-use crate::host::{CliResult, Io};
-use crate::input::flags::InputArgs;
-use crate::input::landscapes::{LandscapePart, list_possible_users};
-use crate::input::runner::{InputRequest, LoadedInputs, Loader};
-use crate::input::settings::args::SettingsArgs;
-use crate::linter::lint::{SearchBudget, move_to_origins};
-use crate::lsp::environment::ServerEnvironment;
-use crate::ops::lint::{LintJob, lint_landscape};
+use cpcap_analysis::landscape::{Landscape, parse_files};
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{Source, Sources};
+use cpcap_host::{CliResult, Io};
+use cpcap_input::flags::InputArgs;
+use cpcap_input::landscapes::{LandscapePart, list_possible_users};
+use cpcap_input::runner::{InputRequest, LoadedInputs, Loader};
+use cpcap_input::settings::args::SettingsArgs;
+use cpcap_linter::lint::{SearchBudget, move_to_origins};
+use cpcap_ops::lint::{LintJob, lint_landscape};
+
+use crate::environment::ServerEnvironment;
 
 /// All paths are absolute.
 #[derive(Default)]
-pub(in crate::lsp) struct RenderedFolder {
+pub(crate) struct RenderedFolder {
     pub landscapes: Vec<Arc<RenderedLandscape>>,
     /// The files that are rendered, and not read as they are.
     pub inputs: HashSet<String>,
@@ -32,7 +33,7 @@ pub(in crate::lsp) struct RenderedFolder {
 
 /// The result for one landscape, which stays valid until one of its files is saved.
 #[derive(Default)]
-pub(in crate::lsp) struct RenderedLandscape {
+pub(crate) struct RenderedLandscape {
     name: String,
     /// Its plain manifests and the inputs of its sources.
     pub paths: BTreeSet<String>,
@@ -47,7 +48,7 @@ pub(in crate::lsp) struct RenderedLandscape {
 }
 
 /// The part of the [`ServerEnvironment`] that another thread needs.
-pub(in crate::lsp) struct RenderTask {
+pub(crate) struct RenderTask {
     options: InputArgs,
     rules: SettingsArgs,
     preview: Preview,
@@ -59,7 +60,7 @@ pub(in crate::lsp) struct RenderTask {
 }
 
 impl RenderTask {
-    pub(in crate::lsp) fn new(environment: ServerEnvironment<'_>) -> Self {
+    pub(crate) fn new(environment: ServerEnvironment<'_>) -> Self {
         let mut options = environment.args.input.clone();
         // Saving a file does not read the cluster again.
         options.stored.live = false;
@@ -79,7 +80,7 @@ impl RenderTask {
         Self { previous: previous.landscapes.clone(), saved, ..self }
     }
 
-    pub(in crate::lsp) fn run(&self, root: &Path) -> RenderedFolder {
+    pub(crate) fn run(&self, root: &Path) -> RenderedFolder {
         let mut io = Io {
             stdin: &mut std::io::empty(),
             stdout: &mut std::io::sink(),
@@ -174,7 +175,7 @@ impl RenderedFolder {
     }
 
     /// Whether saving a file may change the result.
-    pub(in crate::lsp) fn depends_on(&self, path: &str) -> bool {
+    pub(crate) fn depends_on(&self, path: &str) -> bool {
         let mut users = self.landscapes.iter().filter(|landscape| landscape.paths.contains(path));
         users.clone().next().is_none() || users.any(|landscape| landscape.depends_on(path))
     }

@@ -2,16 +2,17 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::version::Version;
+use cpcap_base::secrets::mask_cell;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::provider::lookup::references::are_different_releases;
+use cpcap_gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, find_mismatch};
+
 use super::artifact_table::ArtifactRow;
-use crate::analysis::messages;
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::limit::Limit;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::version::Version;
-use crate::base::secrets::mask_cell;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::lookup::references::are_different_releases;
-use crate::gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, find_mismatch};
 
 const MAX_LISTED: usize = 8;
 /// The columns that say which version a row is for.

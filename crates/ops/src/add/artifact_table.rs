@@ -3,15 +3,16 @@
 use std::fmt;
 use std::rc::Rc;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_base::hardware_words::PROCESSOR;
+use cpcap_base::model::version::Version;
+use cpcap_base::source::Source;
+use cpcap_base::spreadsheet::{Row, RowError, Spreadsheet};
+use cpcap_base::yaml::{self, NodeId, NodeKind, NodeValue, ProblemKind, Tree};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::provider;
+
 use super::release_manifest::{ManifestReader, ReleaseManifest, is_release_manifest};
-use crate::analysis::messages::quoted;
-use crate::base::hardware_words::PROCESSOR;
-use crate::base::model::version::Version;
-use crate::base::source::Source;
-use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, ProblemKind, Tree};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider;
 
 /// These limits bound the memory that a list needs. A release has a few thousand rows at most.
 const MAX_MEBIBYTES: usize = 8;
@@ -19,7 +20,7 @@ const MAX_ROWS: usize = 100_000;
 
 /// The image references of a new version.
 #[derive(Debug, Default)]
-pub(crate) struct ArtifactTable {
+pub struct ArtifactTable {
     /// Empty if there are several files.
     pub(super) file: Rc<str>,
     pub(super) manifests: Vec<ReleaseManifest>,
@@ -49,7 +50,7 @@ impl ArtifactRow {
 
 /// A problem in an artifact table.
 #[derive(Debug)]
-pub(crate) struct ArtifactError {
+pub struct ArtifactError {
     file: Rc<str>,
     line: Option<u32>,
     message: String,
@@ -69,7 +70,7 @@ impl std::error::Error for ArtifactError {}
 
 impl ArtifactTable {
     /// Parses a table. The format is detected from the content, so that pipes work too.
-    pub(crate) fn parse(source: &Source) -> Result<Self, ArtifactError> {
+    pub fn parse(source: &Source) -> Result<Self, ArtifactError> {
         let mut table = Self { file: source.name().into(), ..Self::default() };
         if source.text().len() > MAX_MEBIBYTES << 20 {
             return Err(table.report_excess(&format!("{MAX_MEBIBYTES} MiB")));
@@ -105,12 +106,12 @@ impl ArtifactTable {
         Ok(table)
     }
 
-    pub(crate) fn has_manifests(&self) -> bool {
+    pub fn has_manifests(&self) -> bool {
         !self.manifests.is_empty()
     }
 
     /// Fails if no profile could take anything from the file, so that it would be skipped silently.
-    pub(crate) fn require_images(&self) -> Result<(), ArtifactError> {
+    pub fn require_images(&self) -> Result<(), ArtifactError> {
         if self.has_manifests()
             || self
                 .rows
@@ -127,7 +128,7 @@ impl ArtifactTable {
     }
 
     /// Adds the contents of another file.
-    pub(crate) fn join(mut self, other: Self) -> Self {
+    pub fn join(mut self, other: Self) -> Self {
         self.rows.extend(other.rows);
         self.manifests.extend(other.manifests);
         self.notes.extend(other.notes);
@@ -135,7 +136,7 @@ impl ArtifactTable {
     }
 
     /// Fails if a manifest belongs to another release. The manifest of `1877.3.0-gen2` says `1877.3`.
-    pub(crate) fn require_release(&self, version: &str) -> Result<(), ArtifactError> {
+    pub fn require_release(&self, version: &str) -> Result<(), ArtifactError> {
         let parse =
             |text| Version::parse(text).map(|parsed| (parsed.major, parsed.minor, parsed.patch));
         let other =
@@ -154,7 +155,7 @@ impl ArtifactTable {
     }
 
     /// Fails if a row's `profile` is not one of `names`.
-    pub(crate) fn require_known_profiles(&self, names: &[&str]) -> Result<(), ArtifactError> {
+    pub fn require_known_profiles(&self, names: &[&str]) -> Result<(), ArtifactError> {
         for row in &self.rows {
             if let Some(profile) = row.get("profile")
                 && !names.iter().any(|name| name.eq_ignore_ascii_case(profile))

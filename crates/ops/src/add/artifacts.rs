@@ -1,13 +1,13 @@
 //! Locates the image references of a new version.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::image_locations::{ImageReferenceField, find_version_lists};
-use crate::base::source::Place;
-use crate::gardener::provider::config::ProviderFieldNames;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::image_locations::{ImageReferenceField, find_version_lists};
+use cpcap_base::source::Place;
+use cpcap_gardener::provider::config::ProviderFieldNames;
 
 /// An image reference that the user has to fill in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct BlankReference {
+pub struct BlankReference {
     /// The empty value in the new text.
     pub place: Place,
     /// The path of the field in the object.

@@ -3,23 +3,24 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_analysis::uses::EntryKey;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::hardware_words::{BOOT_MODE, GENERATION};
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::flavor_map::comparison::MappedPair;
+use cpcap_gardener::hardware::{BootIndex, HardwareIndex, ImageConflict, Property};
+use cpcap_gardener::matching::IndexedMachineType;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
 use super::release_manifest::BuildFacts;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::analysis::uses::EntryKey;
-use crate::base::grouping::group_by_key;
-use crate::base::hardware_words::{BOOT_MODE, GENERATION};
-use crate::gardener::capability::declared_values;
-use crate::gardener::flavor_map::comparison::MappedPair;
-use crate::gardener::hardware::{BootIndex, HardwareIndex, ImageConflict, Property};
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// Machine types that Gardener admits on an image, although they may not boot it.
 #[derive(Debug)]
-pub(crate) struct BootWarning {
+pub struct BootWarning {
     /// `None` if the image requires UEFI, and nothing says whether they support it.
     pub conflict: Option<ImageConflict>,
     pub machine_types: Vec<String>,

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::hardware_words::{BIOS, GEN1, METAL, SECURE, SECURE_BOOT, UEFI, VIRTUAL};
+use cpcap_base::model::schema::extensions::{alicloud, openstack};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::hardware::{ImageEvidence, ImageFact, ImageIndex, Property};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
 use super::build_features::BuildFeatures;
 use super::flavor_keys::FlavorKey;
 use super::release_manifest::BuildFacts;
-use crate::base::hardware_words::{BIOS, GEN1, METAL, SECURE, SECURE_BOOT, UEFI, VIRTUAL};
-use crate::base::model::schema::extensions::{alicloud, openstack};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::hardware::{ImageEvidence, ImageFact, ImageIndex, Property};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 impl BuildFacts {
     /// Only OpenStack has separate images for bare metal.

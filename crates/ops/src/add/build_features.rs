@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use super::flavor_keys::FlavorKey;
-use crate::analysis::messages::join_with_and;
-use crate::base::hardware_words::{
+use cpcap_analysis::messages::join_with_and;
+use cpcap_base::hardware_words::{
     GENERATION, HOST_TYPE, IN_PLACE_SUFFIXES, PROCESSOR, SECURE, SECURE_BOOT, split_keywords,
 };
+
+use super::flavor_keys::FlavorKey;
 
 struct FeatureRow {
     feature: BuildFeatures,

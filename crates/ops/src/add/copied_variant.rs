@@ -2,13 +2,13 @@
 
 use super::build_features::{BuildFeatures, selects_build};
 use super::release_manifest::{GALLERY_FIELD, PublishedBuild};
-use crate::analysis::messages::quoted_list;
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::hardware_words::{Feature, GENERATION, is_variant_suffix, split_keywords};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::version::Version;
-use crate::gardener::hardware::{ImageDescription, ImageIndex, Property};
-use crate::gardener::provider::lookup::references::are_different_releases;
+use cpcap_analysis::messages::quoted_list;
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_base::hardware_words::{Feature, GENERATION, is_variant_suffix, split_keywords};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::hardware::{ImageDescription, ImageIndex, Property};
+use cpcap_gardener::provider::lookup::references::are_different_releases;
 use std::collections::BTreeSet;
 
 /// A new image version, and the one that it is copied from.

@@ -3,6 +3,17 @@
 use std::cmp::Ordering;
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::image_locations::{ProviderVersionNode, find_version_lists};
+use cpcap_analysis::uses::EntryKind;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml::NodeId;
+use cpcap_edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
 use serde_json::{Value as Json, json};
 
 use super::deprecation::Deprecations;
@@ -10,18 +21,7 @@ use super::flavor_edits::FlavorEdits;
 use super::region_edits::RegionEdits;
 use super::selection::is_unreleased_line;
 use super::{AddRequest, LifecycleChange};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::image_locations::{ProviderVersionNode, find_version_lists};
-use crate::analysis::uses::EntryKind;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::yaml::NodeId;
-use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
-use crate::ops::editing::{find_version, locate_entry};
+use crate::editing::{find_version, locate_entry};
 
 const CLASSIFICATION: &str = "classification";
 const LIFECYCLE: &str = "lifecycle";

@@ -1,14 +1,15 @@
 //! Selects and deprecates the versions that a new or promoted one supersedes.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::edit::ObjectEditor;
-use crate::ops::editing::find_version;
-use crate::ops::retire::deprecate_version;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_edit::ObjectEditor;
+
+use crate::editing::find_version;
+use crate::retire::deprecate_version;
 
 #[derive(Clone, Default)]
 pub(super) struct Deprecations {

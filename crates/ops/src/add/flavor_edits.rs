@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_gardener::capability::ARCHITECTURE;
 use serde_json::{Value as Json, json};
 
 use super::flavor_keys::{FLAVORS, FlavorKey, has_flavors, read_flavor_key};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::gardener::capability::ARCHITECTURE;
 
 /// A flavor that the copied version lacks.
 #[derive(Default)]

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::secrets::mask_cell;
-use crate::gardener::capability::ARCHITECTURE;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::secrets::mask_cell;
+use cpcap_gardener::capability::ARCHITECTURE;
 
 pub(super) const FLAVORS: &str = "capabilityFlavors";
 

@@ -2,6 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::hardware_words::includes_value;
+use cpcap_base::model::cloudprofile::{Capabilities, Capability};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{ARCHITECTURE, SelectionOutcome};
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{IndexedImageVersion, Matcher, PairVerdict};
+
 use super::AddRequest;
 use super::artifact_matching::MatchedArtifacts;
 use super::boot_warnings::{BootWarning, list_boot_warnings};
@@ -9,22 +23,10 @@ use super::copied_variant::CopiedVariant;
 use super::flavor_edits::FlavorEdits;
 use super::flavor_keys::{FlavorKey, format_values};
 use super::losses::{ImageLoss, list_losses};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::hardware_words::includes_value;
-use crate::base::model::cloudprofile::{Capabilities, Capability};
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{ARCHITECTURE, SelectionOutcome};
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{IndexedImageVersion, Matcher, PairVerdict};
 
 /// The machine types that select the same flavor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FlavorGroup {
+pub struct FlavorGroup {
     /// The flavor's index. Has several entries if ambiguous, and none in the legacy format.
     pub flavors: Vec<usize>,
     /// Their capabilities, or the architecture in the legacy format.
@@ -36,7 +38,7 @@ pub(crate) struct FlavorGroup {
 
 /// How the flavors of a new version differ from those of the copied one. Flavors are given by name.
 #[derive(Debug)]
-pub(crate) enum FlavorChange {
+pub enum FlavorChange {
     Added(String),
     Restated { flavor: String, values: String },
     Split { flavor: String, parts: Vec<String> },
@@ -182,7 +184,7 @@ fn group_by_selected_flavor(
         };
         ((flavors, labels, compatible), class.indices)
     });
-    let mut groups: Vec<_> = messages::group_by_key(selections)
+    let mut groups: Vec<_> = group_by_key(selections)
         .into_iter()
         .map(|((flavors, labels, fits), classes)| {
             let machine_types = matcher.merge_names(classes.concat());

@@ -1,17 +1,17 @@
 //! Gives a NamespacedCloudProfile a copy of an image version that it inherits. The copy is first made
 //! in the text of the parent, which is discarded, and its entries are then moved to the child.
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, parse_files};
+use cpcap_analysis::uses::EntryKey;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml::{NodeId, NodeKind};
+use cpcap_edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, block_list};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
 use serde_json::json;
 
 use super::find_added;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
-use crate::analysis::uses::EntryKey;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Sources;
-use crate::base::yaml::{NodeId, NodeKind};
-use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, block_list};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 const IMAGES: &str = "machineImages";
 const PROVIDER_CONFIG: &str = "providerConfig";

@@ -1,14 +1,14 @@
 //! Groups the machine types that run the copied version, but not the new one.
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::base::grouping::group_by_key;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
-use crate::gardener::flavor_map::{Answer, FlavorMap};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
 
 /// Machine types that lose their image for the same reason.
 #[derive(Debug)]
-pub(crate) struct ImageLoss {
+pub struct ImageLoss {
     pub reason: String,
     pub machine_types: Vec<String>,
 }

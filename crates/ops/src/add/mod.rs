@@ -16,7 +16,7 @@ mod flavor_keys;
 mod flavors;
 mod inherited;
 mod losses;
-pub(crate) mod machine_types;
+pub mod machine_types;
 mod previous_stage;
 mod profile_rows;
 mod promotion;
@@ -28,31 +28,29 @@ mod selection;
 use std::collections::HashMap;
 use std::fmt;
 
-pub(crate) use artifact_matching::ArtifactRemarks;
-pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
-pub(crate) use artifacts::BlankReference;
-pub(crate) use boot_warnings::BootWarning;
-pub(crate) use flavors::FlavorChange;
-pub(crate) use flavors::FlavorGroup;
-pub(crate) use losses::ImageLoss;
-pub(crate) use previous_stage::PreviousStage;
+pub use artifact_matching::ArtifactRemarks;
+pub(crate) use artifact_table::ArtifactError;
+pub use artifact_table::ArtifactTable;
+pub use artifacts::BlankReference;
+pub use boot_warnings::BootWarning;
+pub use flavors::{FlavorChange, FlavorGroup};
+pub use losses::ImageLoss;
+pub use previous_stage::PreviousStage;
 
-use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
-use crate::analysis::{Manifests, Snapshot, messages};
-use crate::base::config::{Preview, Settings};
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::{Place, Sources};
-use crate::compare::verdict::{Assessment, LandscapePolicy};
-use crate::linter::lint::introduced_errors;
-pub(crate) use crate::ops::editing::EditInputs;
-use crate::ops::editing::{
-    AssessmentStorage, EditError, EditedFiles, find_version, require_editable,
-};
+pub use crate::editing::EditInputs;
+use crate::editing::{AssessmentStorage, EditError, EditedFiles, find_version, require_editable};
+use cpcap_analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_analysis::uses::{EntryKey, EntryKind, entry_title};
+use cpcap_analysis::{Manifests, Snapshot, messages};
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Place, Sources};
+use cpcap_compare::verdict::{Assessment, LandscapePolicy};
+use cpcap_linter::lint::introduced_errors;
 
 use artifact_matching::{ArtifactRequest, MatchedArtifacts};
 use artifacts::{find_reference_slots, list_blank_references};
@@ -66,7 +64,7 @@ use selection::{
 };
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct AddRequest<'r> {
+pub struct AddRequest<'r> {
     /// The new entry: a Kubernetes version or an image version.
     pub entry: EntryKey<'r>,
     /// The version to copy. If empty, the nearest lower version is used.
@@ -87,7 +85,7 @@ impl<'r> AddRequest<'r> {
 
 /// A lifecycle field that is not copied verbatim.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct LifecycleChange {
+pub struct LifecycleChange {
     /// `expirationDate`, `classification` or `lifecycle`.
     pub field: &'static str,
     /// The value in the copied version.
@@ -98,7 +96,7 @@ pub(crate) struct LifecycleChange {
 
 /// A new version in a profile.
 #[derive(Debug)]
-pub(crate) struct Addition<'a> {
+pub struct Addition<'a> {
     /// The original and the edited files.
     pub sources: &'a Sources,
     /// The profile before the edit.
@@ -128,7 +126,7 @@ pub(crate) struct Addition<'a> {
 
 /// Further changes to make together with the new version.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct AddOptions<'a> {
+pub struct AddOptions<'a> {
     pub artifacts: Option<&'a ArtifactTable>,
     /// Whether a copied flavor for which `artifacts` has no rows is left out.
     pub allows_missing_flavors: bool,
@@ -149,7 +147,7 @@ pub(crate) struct AddOptions<'a> {
 
 /// What an edit does to the requested version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum VersionAction {
+pub enum VersionAction {
     #[default]
     Add,
     /// Makes a preview version `supported`. It keeps its `expiration`.
@@ -160,7 +158,7 @@ pub(crate) enum VersionAction {
 
 /// The outcome of [`AddOptions`].
 #[derive(Debug, Default)]
-pub(crate) struct RelatedChanges {
+pub struct RelatedChanges {
     pub action: VersionAction,
     /// Whether the new version is a preview by default, and therefore supersedes no other.
     pub stays_in_preview: bool,
@@ -210,13 +208,13 @@ impl RelatedChanges {
     }
 
     /// Returns the name of the flavor with these capabilities. An architecture names itself.
-    pub(crate) fn name_flavor<'a>(&'a self, capabilities: &'a str) -> &'a str {
+    pub fn name_flavor<'a>(&'a self, capabilities: &'a str) -> &'a str {
         self.flavor_names.get(capabilities).map_or(capabilities, String::as_str)
     }
 }
 
 #[derive(Debug)]
-pub(crate) enum AddError {
+pub enum AddError {
     Edit(EditError),
     /// The profile has a provider for which Garden Linux publishes no images.
     Unpublished {
@@ -261,7 +259,7 @@ impl From<EditError> for AddError {
 
 /// Adds a version. The result borrows temporary data, so it is passed to `report`. Fails unless exactly
 /// one profile lists the version to copy, if the new version exists, or if the file cannot be edited safely.
-pub(crate) fn add_version<T>(
+pub fn add_version<T>(
     inputs: EditInputs<'_>,
     request: AddRequest<'_>,
     options: AddOptions<'_>,

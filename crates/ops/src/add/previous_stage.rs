@@ -2,6 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_gardener::provider::config::ProviderFieldNames;
+
 use super::AddRequest;
 use super::artifact_matching::MatchedArtifacts;
 use super::artifacts::find_reference_slots;
@@ -9,13 +13,10 @@ use super::flavor_keys::{
     FlavorKey, find_replaced, find_undefined, format_values, has_flavors, read_definitions,
     read_flavor_key,
 };
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::gardener::provider::config::ProviderFieldNames;
 
 /// The manifests of the landscape that gets a version first.
 #[derive(Clone, Copy)]
-pub(crate) struct PreviousStage<'a> {
+pub struct PreviousStage<'a> {
     pub name: &'a str,
     pub items: &'a [DecodedObject<'a>],
 }

@@ -2,15 +2,16 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_base::hardware_words::GENERATION;
+use cpcap_base::model::schema::extensions::openstack;
+
 use super::artifact_cells::find_other_version;
 use super::artifact_matching::{ArtifactRequest, MatchedArtifacts, match_artifacts};
 use super::artifact_table::{ArtifactError, ArtifactRow};
 use super::build_features::BuildFeatures;
 use super::copied_variant::{read_suffix, read_suffix_features};
 use super::release_manifest::{PublishedBuild, is_published_for};
-use crate::analysis::messages::quoted;
-use crate::base::hardware_words::GENERATION;
-use crate::base::model::schema::extensions::openstack;
 
 impl<'a> ArtifactRequest<'a> {
     pub(super) fn run(self) -> MatchedArtifacts {

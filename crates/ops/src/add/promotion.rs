@@ -1,5 +1,15 @@
 //! Promotes a listed version from `preview` to `supported`.
 
+use cpcap_analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use cpcap_analysis::uses::{EntryKey, entry_title};
+use cpcap_analysis::{Manifests, messages};
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, classification_rank};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Place;
+use cpcap_compare::verdict::Assessment;
+use cpcap_edit::{Fragment, ObjectEditor};
 use serde_json::json;
 
 use super::artifact_matching::ArtifactRemarks;
@@ -8,18 +18,8 @@ use super::{
     AddOptions, AddRequest, Addition, EditInputs, LifecycleChange, RelatedChanges, VersionAction,
     find_added,
 };
-use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
-use crate::analysis::uses::{EntryKey, entry_title};
-use crate::analysis::{Manifests, messages};
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, classification_rank};
-use crate::base::model::time::Time;
-use crate::base::source::Place;
-use crate::compare::verdict::Assessment;
-use crate::edit::{Fragment, ObjectEditor};
-use crate::ops::editing::{AssessmentStorage, EditError, EditedFiles, locate_entry};
-use crate::ops::retire::build_stages;
+use crate::editing::{AssessmentStorage, EditError, EditedFiles, locate_entry};
+use crate::retire::build_stages;
 
 /// A request to make a version that a profile already lists `supported`.
 pub(super) struct Promotion<'a> {

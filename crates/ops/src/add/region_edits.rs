@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::path::FieldPath;
+use cpcap_edit::ObjectEditor;
 use serde_json::json;
-
-use crate::base::model::path::FieldPath;
-use crate::edit::ObjectEditor;
 
 /// A region that a copied flavor lacks.
 pub(super) struct AddedRegion {

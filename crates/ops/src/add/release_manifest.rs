@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_base::hardware_words::{Feature, GENERATION, HOST_TYPE, METAL, PROCESSOR};
+use cpcap_base::model::schema::extensions::{alicloud, aws, azure, gcp, openstack};
+use cpcap_base::source::Source;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+
 use super::build_features::BuildFeatures;
-use crate::analysis::messages::quoted;
-use crate::base::hardware_words::{Feature, GENERATION, HOST_TYPE, METAL, PROCESSOR};
-use crate::base::model::schema::extensions::{alicloud, aws, azure, gcp, openstack};
-use crate::base::source::Source;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 const IMAGES: &str = "published_image_metadata";
 const BARE_METAL_PLATFORM: &str = "openstackbaremetal";

@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use cpcap_base::hardware_words::includes_value;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+
 use super::artifact_table::ArtifactRow;
 use super::flavor_keys::{
     FlavorKey, find_replaced, find_undefined, has_several_values, list_conflicts,
 };
-use crate::base::hardware_words::includes_value;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 
 /// A flavor of the copied version.
 pub(super) struct CopiedFlavor {

@@ -2,20 +2,21 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::image_locations::find_version_lists;
+use cpcap_analysis::uses::{EntryKey, EntryKind, entry_title, may_list, sibling_versions};
+use cpcap_analysis::{Snapshot, messages};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::merge::replaces_parent_version;
+use cpcap_gardener::provider::part::Webhook;
+use cpcap_linter::lint::describe_uncertainty;
+
 use super::{AddRequest, EditInputs};
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::image_locations::find_version_lists;
-use crate::analysis::uses::{EntryKey, EntryKind, entry_title, may_list, sibling_versions};
-use crate::analysis::{Snapshot, messages};
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::merge::replaces_parent_version;
-use crate::gardener::provider::part::Webhook;
-use crate::linter::lint::describe_uncertainty;
-use crate::ops::editing::{EditError, find_version, require_editable};
+use crate::editing::{EditError, find_version, require_editable};
 
 /// Returns the profile and the version to copy. A CloudProfile takes precedence over the
 /// NamespacedCloudProfiles that override its versions, unless only one of those has the preview

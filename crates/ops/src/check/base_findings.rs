@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::{Landscape, ParsedFile};
-use crate::analysis::messages::group_by_key;
-use crate::base::config::Preview;
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Sources};
-use crate::linter::base_findings::{ManifestState, find_in_base};
+use cpcap_analysis::landscape::{Landscape, ParsedFile};
+use cpcap_base::config::Preview;
+use cpcap_base::finding::Finding;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_linter::base_findings::{ManifestState, find_in_base};
 
 /// Tells for each of `findings` whether it is among those of the `base`. `changed` and `unchanged`
 /// are the files of the new revision.

@@ -4,17 +4,18 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_analysis::neighbors::object::list_objects;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml;
+use cpcap_linter::lint;
+
 use super::LintComparison;
 use super::files::ChangeFiles;
-use crate::analysis::landscape::ParsedFile;
-use crate::analysis::neighbors::object::list_objects;
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::base::text::Substitution;
-use crate::base::yaml;
-use crate::linter::lint;
 
 impl LintComparison {
     /// An error that the base has too still keeps the edited file from being applied.

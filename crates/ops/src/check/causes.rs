@@ -2,12 +2,13 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::finding::{ErrorType, Finding, Repair, Severity};
+use cpcap_compare::verdict::{Assessment, FindingId};
+use cpcap_linter::lint::apply_repairs;
+use cpcap_linter::rules::schema::wrong_type;
+
 use super::linting::LintFinding;
 use super::{CheckRequest, CheckStorage, check_change};
-use crate::base::finding::{ErrorType, Finding, Repair, Severity};
-use crate::compare::verdict::{Assessment, FindingId};
-use crate::linter::lint::apply_repairs;
-use crate::linter::rules::schema::wrong_type;
 
 /// What the linter found out about the mistakes in the new revision.
 #[derive(Default)]

@@ -2,13 +2,13 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::ManifestId;
-use crate::base::coverage::CoverageGap;
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::source::{FileId, Sources};
-use crate::compare::plan::{ChangeState, Comparison};
-use crate::linter::lint::{Decision, ObjectDecision};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_apply::ManifestId;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_compare::plan::{ChangeState, Comparison};
+use cpcap_linter::lint::{Decision, ObjectDecision};
 
 pub(super) fn index_decisions(
     comparison: &Comparison<'_>,

@@ -1,41 +1,38 @@
 //! Reports where the dry run of the API server has overruled cpcap.
 
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, Label, Origin, Severity};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_compare::plan::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
+use cpcap_compare::verdict::GapSubject;
+use cpcap_compare::verdict::{Assessment, Category};
+
 use super::UnreadFile;
 use super::neighbors::NeighborChange;
-use crate::analysis::source_map::SourceMap;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Label, Origin, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::compare::plan::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
-use crate::compare::verdict::GapSubject;
-use crate::compare::verdict::{Assessment, Category};
 
-impl DryRunResult {
-    /// Whether the API server has accepted the object that a lint error is about.
-    pub(super) fn refutes(&self, error: &Finding) -> bool {
-        // The errors of a binding involve its Shoots, whose changes its dry run does not see.
-        let is_binding = ObjectKind::from_name(self.subject.kind()).is_none();
-        self.outcome == DryRunOutcome::Accepted
-            && !is_binding
-            && error.subject == self.subject
-            && is_refutable(error)
-    }
+/// Whether the API server has accepted the object that a lint error is about.
+pub(super) fn refutes(result: &DryRunResult, error: &Finding) -> bool {
+    // The errors of a binding involve its Shoots, whose changes its dry run does not see.
+    let is_binding = ObjectKind::from_name(result.subject.kind()).is_none();
+    result.outcome == DryRunOutcome::Accepted
+        && !is_binding
+        && error.subject == result.subject
+        && is_refutable(error)
+}
 
-    pub(super) fn add_overruled(&mut self, error: Finding) {
-        let is_known = |known: &Finding| known.rule == error.rule && known.field == error.field;
-        if !self.overruled.iter().any(is_known) {
-            self.overruled.push(error);
-        }
+pub(super) fn add_overruled(result: &mut DryRunResult, error: Finding) {
+    let is_known = |known: &Finding| known.rule == error.rule && known.field == error.field;
+    if !result.overruled.iter().any(is_known) {
+        result.overruled.push(error);
     }
 }
 
-impl Assessment<'_> {
-    /// Names the changed bindings and ConfigMaps that a dry run misses, because no landscape has them.
-    pub(crate) fn add_unsent_files(&mut self, files: &[UnreadFile]) {
-        for file in files.iter().filter(|file| file.is_validated_by_gardener()) {
-            self.summary.record_gap(CoverageGap::NoDryRun, GapSubject::File(file.name.clone()));
-        }
+/// Names the changed bindings and ConfigMaps that a dry run misses, because no landscape has them.
+pub fn add_unsent_files(assessment: &mut Assessment<'_>, files: &[UnreadFile]) {
+    for file in files.iter().filter(|file| file.is_validated_by_gardener()) {
+        assessment.summary.record_gap(CoverageGap::NoDryRun, GapSubject::File(file.name.clone()));
     }
 }
 

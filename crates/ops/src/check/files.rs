@@ -2,10 +2,11 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::landscape::{InputFile, ParsedFile, parse_files};
+use cpcap_base::source::FileId;
+use cpcap_compare::plan::ParsedRevisions;
+
 use super::CheckRequest;
-use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
-use crate::base::source::FileId;
-use crate::compare::plan::ParsedRevisions;
 
 /// The files of both revisions as they are written, each list in input order.
 pub(super) struct ChangeFiles<'a> {

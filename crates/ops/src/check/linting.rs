@@ -2,22 +2,23 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::{ParsedFile, parse_files};
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::resolution::projects::ProjectFacts;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::FileChange;
+use cpcap_compare::plan::Comparison;
+use cpcap_linter::lint::stored::{add_stored_findings, find_stored_release_findings};
+use cpcap_linter::lint::{
+    Condition, DecisionLookup, LintOutcome, LintRequest, SkippedDocument, take_upgrade_findings,
+};
+
 use super::CheckRequest;
 use super::base_findings::mark_existing;
 use super::decisions::index_decisions;
 use super::files::ChangeFiles;
-use crate::analysis::landscape::{ParsedFile, parse_files};
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::resolution::projects::ProjectFacts;
-use crate::base::config::Settings;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::FileChange;
-use crate::compare::plan::Comparison;
-use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
-use crate::linter::lint::{
-    Condition, DecisionLookup, LintOutcome, LintRequest, SkippedDocument, take_upgrade_findings,
-};
 
 pub(super) struct LintFinding {
     pub finding: Finding,

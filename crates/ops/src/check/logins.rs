@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::neighbors::object::InputObject;
-use crate::base::model::shoot::SHOOT_PURPOSES;
-use crate::base::revisions::Revisions;
-use crate::base::yaml;
-use crate::compare::plan::{Harm, NeighborHazard};
-use crate::compare::verdict::EditedNeighbor;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_base::model::shoot::SHOOT_PURPOSES;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::yaml;
+use cpcap_compare::plan::{Harm, NeighborHazard};
+use cpcap_compare::verdict::EditedNeighbor;
 
 struct Issuer {
     url: String,

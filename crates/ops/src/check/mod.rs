@@ -8,10 +8,10 @@ mod dry_run;
 mod files;
 mod linting;
 mod logins;
-pub(crate) mod mistakes;
+pub mod mistakes;
 mod neighbors;
 mod new_findings;
-pub(crate) mod policy;
+pub mod policy;
 mod reported;
 mod unread_neighbors;
 mod unused_bindings;
@@ -19,30 +19,31 @@ mod wrappers;
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::machine_catalog::coverage::CoverageRecorder;
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::source_map::SourceMap;
-use crate::base::config::{Gates, RuleSelection, Settings};
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::{FileId, Sources};
-use crate::compare::plan::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::machine_catalog::coverage::CoverageRecorder;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::config::{Gates, RuleSelection, Settings};
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::{FileId, Sources};
+use cpcap_compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, DryRunResult, ServerDryRun, compare_with_base,
 };
-use crate::compare::verdict::GapSubject;
-use crate::compare::verdict::{Assessment, LandscapePolicy};
-use crate::gardener::flavor_map::comparison::EditTrust;
-use crate::linter::lint::SearchBudget;
+use cpcap_compare::verdict::GapSubject;
+use cpcap_compare::verdict::{Assessment, LandscapePolicy};
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+use cpcap_linter::lint::SearchBudget;
 
 use causes::Causes;
+pub use dry_run::add_unsent_files;
 use linting::lint_change;
 pub(crate) use new_findings::LintComparison;
-pub(crate) use unread_neighbors::{UnreadContent, UnreadFile};
+pub use unread_neighbors::{UnreadContent, UnreadFile};
 
 /// Two revisions of one landscape. A file that did not change has the same ID in both.
 #[derive(Clone, Copy)]
-pub(crate) struct CheckRequest<'a> {
+pub struct CheckRequest<'a> {
     pub sources: &'a Sources,
     pub old: &'a [InputFile],
     pub new: &'a [InputFile],
@@ -64,7 +65,7 @@ pub(crate) struct CheckRequest<'a> {
 }
 
 /// What a check finds besides the comparison of profiles and Shoots.
-pub(crate) struct ChangeFindings {
+pub struct ChangeFindings {
     lint: LintComparison,
     causes: Causes,
     /// One for each changed object of another kind that a Shoot depends on.
@@ -81,12 +82,12 @@ pub(crate) struct ChangeFindings {
 
 impl ChangeFindings {
     /// The files with a changed object of another kind that a Shoot depends on.
-    pub(crate) fn list_neighbor_files(&self) -> impl Iterator<Item = FileId> {
+    pub fn list_neighbor_files(&self) -> impl Iterator<Item = FileId> {
         self.neighbor_edits.iter().map(|edit| edit.finding.place.file)
     }
 
     /// Assesses the change together with these findings.
-    pub(crate) fn assess<'a>(
+    pub fn assess<'a>(
         mut self,
         comparison: &'a Comparison<'a>,
         request: CheckRequest<'_>,
@@ -135,13 +136,13 @@ impl ChangeFindings {
 
 /// Owns what the comparison of one check borrows.
 #[derive(Default)]
-pub(crate) struct CheckStorage<'a> {
+pub struct CheckStorage<'a> {
     settings: Option<Settings>,
     comparison: ComparisonStorage<'a>,
 }
 
 /// Simulates the change, and then lints it with the simulation's decision about each object.
-pub(crate) fn check_change<'a>(
+pub fn check_change<'a>(
     request: CheckRequest<'a>,
     storage: &'a mut CheckStorage<'a>,
 ) -> (Comparison<'a>, ChangeFindings) {

@@ -2,31 +2,32 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::{join_truncated, quoted};
+use cpcap_analysis::neighbors::object::{
+    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SECRET, SHOOT, generates_secret,
+    has_placeholder, literal,
+};
+use cpcap_analysis::neighbors::references::{
+    ExtensionType, ReferenceTarget, ShootReference, is_registration, list_registered_types,
+    list_required_types,
+};
+use cpcap_analysis::neighbors::{Neighbors, ObjectIndex};
+use cpcap_analysis::source_map::{Reach, SourceMap};
+use cpcap_base::coverage::{CoverageGap, MISSING_NAMESPACE, NOT_APPLIED};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Embedding;
+use cpcap_compare::changed_files::DELETED_IN_USE;
+use cpcap_compare::plan::NeighborHazard;
+use cpcap_compare::verdict::GapSubject;
+use cpcap_compare::verdict::{Assessment, Category, EditedNeighbor};
 use serde_json::{Map, Value};
 
 use super::logins::find_login_hazards;
 use super::unused_bindings::{CHANGED_OBJECT, find_unused_bindings};
 use super::{CheckRequest, UnreadFile};
-use crate::analysis::messages::{group_by_key, join_truncated, quoted};
-use crate::analysis::neighbors::object::{
-    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SECRET, SHOOT, generates_secret,
-    has_placeholder, literal,
-};
-use crate::analysis::neighbors::references::{
-    ExtensionType, ReferenceTarget, ShootReference, is_registration, list_registered_types,
-    list_required_types,
-};
-use crate::analysis::neighbors::{Neighbors, ObjectIndex};
-use crate::analysis::source_map::{Reach, SourceMap};
-use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE, NOT_APPLIED};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
-use crate::base::source::Embedding;
-use crate::compare::changed_files::DELETED_IN_USE;
-use crate::compare::plan::NeighborHazard;
-use crate::compare::verdict::GapSubject;
-use crate::compare::verdict::{Assessment, Category, EditedNeighbor};
 
 /// The code of a changed object that could not be checked.
 const UNREAD_OBJECT: &str = "check/unknown";

@@ -2,21 +2,23 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_apply::{DeploymentPath, is_rejection};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_compare::plan::{Comparison, DryRunResult, fold_shared_mistakes};
+use cpcap_compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy, LikelyMistake};
+use cpcap_linter::lint::Condition;
+use cpcap_linter::rules::provider::already_in_parent;
+use cpcap_linter::rules::schema::unknown_field;
+use cpcap_linter::rules::{self, RuleRole};
+
 use super::CheckRequest;
+use super::dry_run::{add_overruled, refutes};
 use super::linting::{LintFinding, LintedChange};
 use super::reported::ReportedFindings;
-use crate::analysis::source_map::SourceMap;
-use crate::apply::{DeploymentPath, is_rejection};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::compare::plan::{Comparison, DryRunResult, fold_shared_mistakes};
-use crate::compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy, LikelyMistake};
-use crate::linter::lint::Condition;
-use crate::linter::rules::provider::already_in_parent;
-use crate::linter::rules::schema::unknown_field;
-use crate::linter::rules::{self, RuleRole};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -89,8 +91,8 @@ impl LintComparison {
             if reported.has_problem(&finding) {
                 continue;
             }
-            if let Some(answer) = dry_run.iter_mut().find(|answer| answer.refutes(&finding)) {
-                answer.add_overruled(finding);
+            if let Some(answer) = dry_run.iter_mut().find(|answer| refutes(answer, &finding)) {
+                add_overruled(answer, finding);
             } else if is_in_base {
                 result.existing.push(finding);
             } else if finding.severity >= request.deny {

@@ -3,16 +3,15 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use cpcap_analysis::messages::values::format_flow;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::ManifestValue;
+use cpcap_base::yaml;
+use cpcap_compare::changed_files::PolicyChange;
 use serde_json::Value;
 
-use crate::analysis::messages::values::format_flow;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ManifestValue;
-use crate::base::yaml;
-use crate::compare::changed_files::PolicyChange;
-
 /// What a change does to the files that configure the check.
-pub(crate) struct PolicyEdits<'a> {
+pub struct PolicyEdits<'a> {
     pub config_name: &'a str,
     /// The text of the configuration file, if the revisions are compared.
     pub config: Option<Revisions<&'a str>>,
@@ -23,7 +22,7 @@ pub(crate) struct PolicyEdits<'a> {
     pub exports: Vec<PolicyChange>,
 }
 
-pub(crate) fn list_policy_changes(edits: PolicyEdits<'_>) -> Vec<PolicyChange> {
+pub fn list_policy_changes(edits: PolicyEdits<'_>) -> Vec<PolicyChange> {
     let settings = edits.config.into_iter().flat_map(describe_config_changes);
     let settings = settings
         .map(|description| PolicyChange { file: edits.config_name.to_owned(), description });

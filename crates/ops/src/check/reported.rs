@@ -3,16 +3,16 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Origin, Subject};
-use crate::base::model::object::{ObjectKind, qualified_name};
-use crate::base::source::{FileId, Place};
-use crate::compare::impact::ImpactKind;
-use crate::compare::plan::{ChangeState, ChangedObject, Comparison, FieldEdit};
-use crate::linter::rules::provider::flavors_share_image;
-use crate::linter::rules::selection::{dropped_flavor, omitted_capability};
-use crate::linter::rules::yaml::unrendered_template;
-use crate::linter::rules::{self, RuleRole};
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, Origin, Subject};
+use cpcap_base::model::object::{ObjectKind, qualified_name};
+use cpcap_base::source::{FileId, Place};
+use cpcap_compare::impact::ImpactKind;
+use cpcap_compare::plan::{ChangeState, ChangedObject, Comparison, FieldEdit};
+use cpcap_linter::rules::provider::flavors_share_image;
+use cpcap_linter::rules::selection::{dropped_flavor, omitted_capability};
+use cpcap_linter::rules::yaml::unrendered_template;
+use cpcap_linter::rules::{self, RuleRole};
 
 pub(super) struct ReportedFindings {
     /// The Shoots whose update was validated, or that have a risk which the policy may accept.

@@ -1,12 +1,12 @@
 //! Finds the changed files that no landscape includes, although a Shoot may depend on them.
 
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::references::{ReferenceTarget, ShootReference, may_be_deployed_as};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::revisions::Revisions;
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::references::{ReferenceTarget, ShootReference, may_be_deployed_as};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::revisions::Revisions;
 
 /// One revision of an [`UnreadFile`]. It is empty if the file does not exist.
-pub(crate) struct UnreadContent {
+pub struct UnreadContent {
     /// Empty unless the file is YAML or JSON.
     pub text: String,
     /// Each `apiVersion` and `kind` in the text with its value, at any depth.
@@ -40,14 +40,14 @@ impl UnreadContent {
 }
 
 /// A changed file that is not part of the input, and looks like something that Shoots refer to.
-pub(crate) struct UnreadFile {
+pub struct UnreadFile {
     pub name: String,
     contents: Revisions<UnreadContent>,
 }
 
 impl UnreadFile {
     /// Returns `None` for any other file.
-    pub(crate) fn new(name: &str, contents: Revisions<UnreadContent>) -> Option<Self> {
+    pub fn new(name: &str, contents: Revisions<UnreadContent>) -> Option<Self> {
         let is_candidate =
             contents.iter().any(|content| !content.objects.is_empty() || content.has_any_marker());
         is_candidate.then(|| Self { name: name.to_owned(), contents })

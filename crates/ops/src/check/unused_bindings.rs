@@ -2,14 +2,14 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::fleet::has_whole_fleet;
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject, SECRET_BINDING, SHOOT};
-use crate::analysis::neighbors::references::list_targets;
-use crate::analysis::neighbors::{Neighbors, ObjectIndex};
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::FileId;
+use cpcap_analysis::landscape::fleet::has_whole_fleet;
+use cpcap_analysis::messages::{join_truncated, quoted};
+use cpcap_analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject, SECRET_BINDING, SHOOT};
+use cpcap_analysis::neighbors::references::list_targets;
+use cpcap_analysis::neighbors::{Neighbors, ObjectIndex};
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::source::FileId;
 
 /// The code of a finding about a changed object of another kind than Shoots and profiles.
 pub(super) const CHANGED_OBJECT: &str = "check/changed-object";

@@ -3,12 +3,13 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::embedded::wrappers::{Wrapper, list_wrappers};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages::{join_truncated, quoted};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::source::{FileId, Place, Sources};
+
 use super::CheckRequest;
-use crate::analysis::embedded::wrappers::{Wrapper, list_wrappers};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{FileId, Place, Sources};
 
 const CODE: &str = "check/wrapper-changed";
 const MAX_LISTED: usize = 3;

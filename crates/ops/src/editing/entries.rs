@@ -1,11 +1,11 @@
 //! Locates the entries of a profile.
 
-use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::path::FieldPath;
+use cpcap_analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::path::FieldPath;
 
 /// The position of an entry in its list.
-pub(in crate::ops) struct EntryLocation<'t> {
+pub(crate) struct EntryLocation<'t> {
     pub list: FieldPath,
     /// The names of all entries in the list.
     pub names: Vec<&'t str>,
@@ -13,13 +13,13 @@ pub(in crate::ops) struct EntryLocation<'t> {
 }
 
 impl EntryLocation<'_> {
-    pub(in crate::ops) fn path(&self) -> FieldPath {
+    pub(crate) fn path(&self) -> FieldPath {
         self.list.clone().index(self.index)
     }
 }
 
 /// Finds the first occurrence of a version or a machine type.
-pub(in crate::ops) fn locate_entry<'t>(
+pub(crate) fn locate_entry<'t>(
     spec: &CloudProfile<'t>,
     entry: EntryKey<'_>,
 ) -> Option<EntryLocation<'t>> {
@@ -50,7 +50,7 @@ pub(in crate::ops) fn locate_entry<'t>(
 }
 
 /// Looks up the version that `entry` refers to.
-pub(in crate::ops) fn find_version<'p, 't>(
+pub(crate) fn find_version<'p, 't>(
     spec: &'p CloudProfile<'t>,
     entry: EntryKey<'_>,
 ) -> Option<&'p ExpirableVersion<'t>> {

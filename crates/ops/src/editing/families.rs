@@ -3,19 +3,19 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::messages::group_by_key;
-use crate::base::config::ProviderRules;
-use crate::base::source::{FileId, Sources};
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_base::config::ProviderRules;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::source::{FileId, Sources};
 
 /// The names of the CloudProfiles in each file, and of those that its other objects use. A file that
 /// could concern any profile is not listed.
 #[derive(Default)]
-pub(crate) struct ProfileFamilies(HashMap<FileId, Vec<String>>);
+pub struct ProfileFamilies(HashMap<FileId, Vec<String>>);
 
 impl ProfileFamilies {
-    pub(crate) fn new(sources: &Sources, inputs: &[InputFile], rules: &ProviderRules) -> Self {
+    pub fn new(sources: &Sources, inputs: &[InputFile], rules: &ProviderRules) -> Self {
         let files = parse_files(sources, inputs);
         let manifests = Manifests::new(&files, &[]);
         let snapshot = manifests.snapshot(sources, rules);
@@ -41,7 +41,7 @@ impl ProfileFamilies {
     }
 
     /// Whether a file may have an object that depends on the CloudProfile `name`.
-    pub(crate) fn concerns(&self, file: FileId, name: &str) -> bool {
+    pub fn concerns(&self, file: FileId, name: &str) -> bool {
         self.0.get(&file).is_none_or(|roots| roots.iter().any(|root| root == name))
     }
 }

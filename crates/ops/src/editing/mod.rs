@@ -9,30 +9,29 @@ mod targets;
 use std::collections::BTreeMap;
 
 pub(super) use entries::{find_version, locate_entry};
-pub(crate) use families::ProfileFamilies;
-pub(crate) use review::{
-    EditObstacle, ReviewRequest, ReviewStorage, find_broken_maintenance, find_rejections,
-};
-pub use selection::EditInputs;
+pub use families::ProfileFamilies;
+pub(crate) use review::find_broken_maintenance;
+pub use review::{EditObstacle, ReviewRequest, ReviewStorage, find_rejections};
 pub(super) use selection::require_editable;
-pub(crate) use selection::{EditError, EditTarget, list_edit_targets};
-pub(crate) use targets::{EditedProfile, ProfileChoice};
+pub use selection::{EditError, EditInputs, EditTarget, list_edit_targets};
+pub(crate) use targets::EditedProfile;
+pub use targets::ProfileChoice;
 
-use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
-use crate::analysis::{Manifests, Snapshot};
-use crate::apply::rejections_caused_by;
-use crate::base::config::{Preview, Settings};
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Sources};
-use crate::compare::plan::{
+use cpcap_analysis::landscape::forms::ShootForm;
+use cpcap_analysis::landscape::{InputFile, ParsedFile, parse_files};
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_apply::rejections_caused_by;
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, ParsedRevisions, compare_with_base,
 };
-use crate::compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::gardener::flavor_map::comparison::EditTrust;
+use cpcap_compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
+use cpcap_gardener::flavor_map::comparison::EditTrust;
 
 /// The original files, together with edited copies of some of them.
-pub(crate) struct EditedFiles {
+pub struct EditedFiles {
     pub sources: Sources,
     /// The edited copies, by the ID of their original.
     pub copies: BTreeMap<FileId, InputFile>,
@@ -46,10 +45,7 @@ pub(crate) struct AssessmentStorage<'a> {
 }
 
 impl EditedFiles {
-    pub(crate) fn new<'t>(
-        original: &Sources,
-        texts: impl IntoIterator<Item = (FileId, &'t str)>,
-    ) -> Self {
+    pub fn new<'t>(original: &Sources, texts: impl IntoIterator<Item = (FileId, &'t str)>) -> Self {
         let mut sources = original.clone();
         sources.has_planned_edits = true;
         let mut copies = BTreeMap::new();

@@ -2,25 +2,26 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Settings;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_compare::impact::AffectedPool;
+use cpcap_compare::plan::{ChangeState, Comparison};
+use cpcap_compare::verdict::{Assessment, Category, ItemContent, LandscapePolicy};
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+use cpcap_linter::rules::size::client_side_apply;
+
 use super::EditedFiles;
-use crate::analysis::landscape::InputFile;
-use crate::base::config::Settings;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::qualified_name;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::compare::impact::AffectedPool;
-use crate::compare::plan::{ChangeState, Comparison};
-use crate::compare::verdict::{Assessment, Category, ItemContent, LandscapePolicy};
-use crate::gardener::flavor_map::comparison::EditTrust;
-use crate::linter::rules::size::client_side_apply;
-use crate::ops::check::mistakes::LandscapeMistakes;
-use crate::ops::check::{CheckRequest, CheckStorage, check_change};
+use crate::check::mistakes::LandscapeMistakes;
+use crate::check::{CheckRequest, CheckStorage, check_change};
 
 /// The landscape before an edit, and the settings that `check` would use for it.
 #[derive(Clone, Copy)]
-pub(crate) struct ReviewRequest<'a> {
+pub struct ReviewRequest<'a> {
     pub manifests: &'a [InputFile],
     pub context: &'a [InputFile],
     pub settings: &'a Settings,
@@ -36,7 +37,7 @@ pub(crate) struct ReviewRequest<'a> {
 
 /// Why an edit is not written by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum EditObstacle {
+pub enum EditObstacle {
     /// The API server rejects an edited object.
     Rejected,
     /// The edit causes another error.
@@ -48,7 +49,7 @@ pub(crate) enum EditObstacle {
 
 /// Owns what the result of [`EditedFiles::review`] borrows.
 #[derive(Default)]
-pub(crate) struct ReviewStorage<'a> {
+pub struct ReviewStorage<'a> {
     manifests: Revisions<Vec<InputFile>>,
     context: Vec<InputFile>,
     check: CheckStorage<'a>,
@@ -57,7 +58,7 @@ pub(crate) struct ReviewStorage<'a> {
 
 impl EditedFiles {
     /// Runs `check` on the edit.
-    pub(crate) fn review<'a>(
+    pub fn review<'a>(
         &'a self,
         request: ReviewRequest<'a>,
         storage: &'a mut ReviewStorage<'a>,
@@ -127,7 +128,7 @@ fn depends_on_unread_input(assessment: &Assessment<'_>, sources: &Sources) -> bo
 }
 
 /// Returns the reasons why the API server rejects the edited objects, including existing errors.
-pub(crate) fn find_rejections<'a>(
+pub fn find_rejections<'a>(
     assessment: &Assessment<'a>,
 ) -> impl Iterator<Item = &'a Finding> + use<'a> {
     let edited: Vec<_> = assessment

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
-use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
-use crate::analysis::{Snapshot, messages};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources};
-use crate::gardener::matching::NamePattern;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
+use cpcap_analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
+use cpcap_analysis::{Snapshot, messages};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_gardener::matching::NamePattern;
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]
@@ -34,7 +34,7 @@ impl EditInputs<'_> {
 
 /// Why a profile cannot be edited. Objects and entries are formatted for messages.
 #[derive(Debug)]
-pub(crate) enum EditError {
+pub enum EditError {
     NoProfile {
         kind: &'static str,
         name: Option<String>,
@@ -136,7 +136,7 @@ impl fmt::Display for EditError {
 impl std::error::Error for EditError {}
 
 /// Fails if a profile is unreadable, or if its file defines it several times.
-pub(in crate::ops) fn require_editable<'a>(
+pub(crate) fn require_editable<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
 ) -> Result<(), EditError> {
@@ -152,7 +152,7 @@ pub(in crate::ops) fn require_editable<'a>(
 }
 
 /// A profile that an edit may apply to.
-pub(crate) struct EditTarget {
+pub struct EditTarget {
     pub file: FileId,
     /// For a NamespacedCloudProfile, with its namespace.
     pub name: String,
@@ -168,7 +168,7 @@ pub(crate) struct EditTarget {
 impl EditTarget {
     /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of,
     /// or the machine types that it matches as a glob.
-    pub(crate) fn matching_entries(&self, entry: EntryKey<'_>) -> Vec<&str> {
+    pub fn matching_entries(&self, entry: EntryKey<'_>) -> Vec<&str> {
         let names = self.entries.iter().map(String::as_str);
         if let Some(exact) = names.clone().find(|name| *name == entry.name) {
             return vec![exact];
@@ -187,7 +187,7 @@ impl EditTarget {
 }
 
 /// Lists the selected profiles in `input`, with their entries of the same kind as `entry`.
-pub(crate) fn list_edit_targets(
+pub fn list_edit_targets(
     input: &Landscape<'_>,
     entry: EntryKey<'_>,
     is_selected: &dyn Fn(&DecodedObject<'_>) -> bool,

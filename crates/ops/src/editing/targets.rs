@@ -2,17 +2,17 @@
 
 use std::fmt;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::{Snapshot, messages};
+use cpcap_base::model::object::ObjectKind;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::selection::{EditError, EditInputs, require_editable};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::{Snapshot, messages};
-use crate::base::model::object::ObjectKind;
 
 /// A profile in the input.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct EditedProfile {
+pub struct EditedProfile {
     /// Its kind.
     kind: &'static str,
     /// Its namespace.
@@ -30,11 +30,11 @@ pub(crate) struct EditedProfile {
 
 impl EditedProfile {
     /// Returns `NAMESPACE/NAME` for a NamespacedCloudProfile.
-    pub(crate) fn project_name(&self) -> Option<String> {
+    pub fn project_name(&self) -> Option<String> {
         Some(format!("{}/{}", self.namespace.as_ref()?, self.name))
     }
 
-    pub(in crate::ops) fn new(item: &DecodedObject<'_>) -> Self {
+    pub(crate) fn new(item: &DecodedObject<'_>) -> Self {
         let (kind, namespace, name) = item.key();
         Self {
             kind: kind.as_str(),
@@ -55,7 +55,7 @@ impl fmt::Display for EditedProfile {
 
 /// Which profiles the user has asked for.
 #[derive(Clone, Copy)]
-pub(crate) struct ProfileChoice<'c> {
+pub struct ProfileChoice<'c> {
     pub name: Option<&'c str>,
     pub is_selected: &'c dyn Fn(&DecodedObject<'_>) -> bool,
     /// Whether to edit every profile that the edit applies to.
@@ -65,7 +65,7 @@ pub(crate) struct ProfileChoice<'c> {
 impl ProfileChoice<'_> {
     /// Lists the positions of the candidates among the objects. A NamespacedCloudProfile is one only if
     /// no CloudProfile is selected.
-    pub(in crate::ops) fn list_candidates(
+    pub(crate) fn list_candidates(
         self,
         inputs: EditInputs<'_>,
         snapshot: &Snapshot<'_>,
@@ -94,7 +94,7 @@ impl ProfileChoice<'_> {
     }
 
     /// Fails unless the profiles at `positions` can all be edited. `subject` is what they have in common.
-    pub(in crate::ops) fn require_editable(
+    pub(crate) fn require_editable(
         self,
         positions: &[usize],
         subject: &str,

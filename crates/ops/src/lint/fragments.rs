@@ -1,16 +1,17 @@
 //! Validates the pasted fragments that `match` and `table` read, as if they had their header.
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::{Edit, Finding};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{Place, Span};
+use cpcap_edit::examples::ExampleEdits;
+use cpcap_edit::patch::Patch;
+use cpcap_linter::lint::LintOutcome;
+use cpcap_linter::rules::schema::{missing_kind, renamed_field};
+
 use super::LintJob;
-use crate::analysis::landscape::InputFile;
-use crate::base::config::Settings;
-use crate::base::finding::{Edit, Finding};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{Place, Span};
-use crate::edit::examples::ExampleEdits;
-use crate::edit::patch::Patch;
-use crate::linter::lint::LintOutcome;
-use crate::linter::rules::schema::{missing_kind, renamed_field};
-use crate::ops::lint::run::LintFiles;
+use crate::lint::run::LintFiles;
 
 /// Adds the findings of each fragment after the one about its missing header.
 pub(super) fn add_fragment_findings(outcome: &mut LintOutcome, job: &LintJob<'_>) {

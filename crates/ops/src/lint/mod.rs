@@ -2,7 +2,7 @@
 //!
 //! `linter` runs the rules. If there are stored objects, `apply` then revises the rejections.
 
-pub(crate) mod fix;
+pub mod fix;
 mod fragments;
 mod offered_fixes;
 mod run;
@@ -11,18 +11,18 @@ mod upgrade;
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::machine_catalog::coverage::CoverageRecorder;
-use crate::base::config::Settings;
-use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{LintOutcome, SearchBudget};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::machine_catalog::coverage::CoverageRecorder;
+use cpcap_base::config::Settings;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_linter::lint::{LintOutcome, SearchBudget};
 
 use fix::FixJob;
 pub(crate) use run::LintFiles;
-pub(crate) use upgrade::UpgradeTarget;
+pub use upgrade::UpgradeTarget;
 
 /// The input and options for one landscape.
-pub(crate) struct LintJob<'a> {
+pub struct LintJob<'a> {
     pub sources: &'a Sources,
     /// The files to lint.
     pub primary: &'a [InputFile],
@@ -49,7 +49,7 @@ impl<'a> LintJob<'a> {
 }
 
 /// Lints a landscape, for its own Gardener release and for the target of an upgrade.
-pub(crate) fn lint_landscape(job: &LintJob<'_>) -> LintOutcome {
+pub fn lint_landscape(job: &LintJob<'_>) -> LintOutcome {
     let LintJob { sources, primary, context, old, settings, .. } = *job;
     let mut outcome = job.files().lint(job.coverage);
     upgrade::add_upgrade_findings(&mut outcome, job);
@@ -66,7 +66,7 @@ pub(crate) fn lint_landscape(job: &LintJob<'_>) -> LintOutcome {
 
 /// Returns the files that may be fixed. Excludes the manifests that a plain file embeds, and
 /// files that are also passed to `--old`.
-pub(crate) fn fixable_files(
+pub fn fixable_files(
     primary: &[InputFile],
     old: &[InputFile],
     sources: &Sources,

@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::linter::lint::{LintOutcome, SearchBudget};
-use crate::ops::lint::fix::{FixJob, is_draft_name, is_drift, try_fixes};
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{LintOutcome, SearchBudget};
+
+use crate::lint::fix::{FixJob, is_draft_name, is_drift, try_fixes};
 
 /// The limit for the size of the input times the number of fixes. Each fix can cost a lint run.
 const MAX_TRIAL_BYTES: usize = 4 << 20;

@@ -1,11 +1,11 @@
 //! One run of the pipeline over a set of files.
 
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::machine_catalog::coverage::CoverageRecorder;
-use crate::apply::revise_findings;
-use crate::base::config::Settings;
-use crate::base::source::Sources;
-use crate::linter::lint::{LintOutcome, LintRequest, SearchBudget};
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_analysis::machine_catalog::coverage::CoverageRecorder;
+use cpcap_apply::revise_findings;
+use cpcap_base::config::Settings;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{LintOutcome, LintRequest, SearchBudget};
 
 /// The files of a run, before they are parsed.
 #[derive(Clone, Copy)]

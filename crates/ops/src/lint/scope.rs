@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::parse_files;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_linter::lint::LintOutcome;
+
 use super::LintJob;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::parse_files;
-use crate::base::model::object::ObjectKind;
-use crate::linter::lint::LintOutcome;
 
 /// Removes the findings about Shoots that are neither named nor users of a named profile.
 pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, job: &LintJob<'_>) {

@@ -1,16 +1,17 @@
 //! Implements `--target-gardener`, and `--target-kubernetes` for stored Shoots.
 
-use super::LintJob;
-use crate::base::config::Settings;
-use crate::base::source::Sources;
-use crate::linter::lint::stored::{
+use cpcap_base::config::Settings;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
-use crate::linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
-use crate::ops::lint::run::LintFiles;
+use cpcap_linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
+
+use super::LintJob;
+use crate::lint::run::LintFiles;
 
 /// A landscape after its upgrade to another Gardener release.
-pub(crate) struct UpgradeTarget {
+pub struct UpgradeTarget {
     pub sources: Sources,
     pub settings: Settings,
 }

@@ -2,14 +2,15 @@
 //!
 //! All new versions are sent in one request, so if it is rejected, none of them takes effect.
 
+use cpcap_analysis::messages::rejections::describe_rejection;
+use cpcap_analysis::messages::truncate_list;
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_gardener::shoot::Rejection;
+
 use super::{UpdateOutcome, WindowForecast};
-use crate::analysis::messages::rejections::describe_rejection;
-use crate::analysis::messages::truncate_list;
-use crate::gardener::maintenance::Cluster;
-use crate::gardener::shoot::Rejection;
 
 /// The `fault` of a version whose update is rejected.
-pub(crate) const UPDATE_REJECTED: &str = "updateRejected";
+pub const UPDATE_REJECTED: &str = "updateRejected";
 
 /// The maximum number of rejections that a reason lists, unless all are requested.
 const MAX_REJECTIONS: usize = 3;

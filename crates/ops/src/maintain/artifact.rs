@@ -1,14 +1,14 @@
 //! Looks up the flavors and image references of worker pools.
 
-use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
-use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
+use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
+use cpcap_gardener::provider::lookup::{Artifact, MissingArtifact};
 
 /// Looks up an image name and version for a pool of a defaulted Shoot, if the provider is supported.
-pub(in crate::ops) fn find_pool_artifact<'v>(
+pub(crate) fn find_pool_artifact<'v>(
     profile: &PreparedProfile<'v>,
     shoot: &Shoot<'v>,
     worker: &Worker<'v>,
@@ -24,7 +24,7 @@ pub(in crate::ops) fn find_pool_artifact<'v>(
 }
 
 /// Formats the result of [`find_pool_artifact`]. `version` is an index into `Matcher::versions`.
-pub(in crate::ops) fn find_pool_reference<'v>(
+pub(crate) fn find_pool_reference<'v>(
     profile: &PreparedProfile<'v>,
     shoot: &Shoot<'v>,
     worker: &Worker<'v>,
@@ -38,7 +38,7 @@ pub(in crate::ops) fn find_pool_reference<'v>(
 
 /// Selects the image of a pool, if the profile has its machine type. `version` is an index into
 /// `Matcher::versions`.
-pub(in crate::ops) fn select_pool_image<'v>(
+pub(crate) fn select_pool_image<'v>(
     profile: &PreparedProfile<'v>,
     shoot: &Shoot<'v>,
     worker: &Worker<'v>,

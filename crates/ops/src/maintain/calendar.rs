@@ -2,22 +2,21 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::gardener::maintenance::{Maintenance, UpgradePath};
-use crate::gardener::matching::{Matcher, count_occurrence};
-use crate::ops::maintain::ProfileForecast;
-use crate::ops::maintain::profile::{
-    count_usable_machine_types, forecast_profile, list_machine_types,
-};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_gardener::maintenance::{Maintenance, UpgradePath};
+use cpcap_gardener::matching::{Matcher, count_occurrence};
+
+use crate::maintain::ProfileForecast;
+use crate::maintain::profile::{count_usable_machine_types, forecast_profile, list_machine_types};
 
 /// The lifecycles of a profile's versions.
 #[derive(Debug)]
-pub(crate) struct VersionCalendar<'v> {
+pub struct VersionCalendar<'v> {
     /// The manifest.
     pub item: &'v DecodedObject<'v>,
     pub profile: ProfileForecast<'v>,
@@ -27,7 +26,7 @@ pub(crate) struct VersionCalendar<'v> {
 
 /// The lifecycle of one version.
 #[derive(Debug)]
-pub(crate) struct VersionTimeline<'v> {
+pub struct VersionTimeline<'v> {
     /// The image; none for Kubernetes.
     pub image: Option<&'v str>,
     pub version: &'v str,
@@ -45,7 +44,7 @@ pub(crate) struct VersionTimeline<'v> {
 
 /// How a version differs between two revisions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum TimelineChange {
+pub enum TimelineChange {
     /// Only the new revision lists it.
     Added,
     /// Only the old revision lists it.
@@ -55,9 +54,9 @@ pub(crate) enum TimelineChange {
 }
 
 impl TimelineChange {
-    pub(crate) const ALL: [Self; 3] = [Self::Added, Self::Removed, Self::Changed];
+    pub const ALL: [Self; 3] = [Self::Added, Self::Removed, Self::Changed];
 
-    pub(crate) const fn as_str(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::Added => "added",
             Self::Removed => "removed",
@@ -68,7 +67,7 @@ impl TimelineChange {
 
 /// The target of a forced update.
 #[derive(Debug)]
-pub(crate) struct ForcedUpdateTarget<'v> {
+pub struct ForcedUpdateTarget<'v> {
     pub version: &'v str,
     /// The machine types that get this target. Empty if all do.
     pub machine_types: Vec<&'v str>,
@@ -77,7 +76,7 @@ pub(crate) struct ForcedUpdateTarget<'v> {
 }
 
 /// Builds a profile's calendar for the inclusive `range`.
-pub(crate) fn build_calendar<'v>(
+pub fn build_calendar<'v>(
     effective: &EffectiveProfile<'v>,
     now: Time,
     range: (Time, Time),
@@ -116,7 +115,7 @@ pub(crate) fn build_calendar<'v>(
 }
 
 /// Reduces two calendars to the version lists that differ. Returns `None` if they are equal.
-pub(crate) fn compare_calendars<'v>(
+pub fn compare_calendars<'v>(
     mut old: VersionCalendar<'v>,
     mut new: VersionCalendar<'v>,
 ) -> Option<[VersionCalendar<'v>; 2]> {
@@ -136,7 +135,7 @@ pub(crate) type TimelineKey<'v> = (Option<&'v str>, &'v str, usize);
 
 impl<'v> VersionCalendar<'v> {
     /// Returns the versions with their unique keys.
-    pub(crate) fn keyed_timelines(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
+    pub fn keyed_timelines(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
         let mut counts = BTreeMap::new();
         let timelines = self.timelines.iter().map(|timeline| {
             let image = timeline.image;
@@ -164,7 +163,7 @@ impl<'v> VersionCalendar<'v> {
     }
 
     /// Keeps only the selected versions.
-    pub(crate) fn retain_versions(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
+    pub fn retain_versions(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.timelines.retain(kept);
         let known: HashSet<_> =
             self.timelines.iter().map(|timeline| (timeline.image, timeline.version)).collect();

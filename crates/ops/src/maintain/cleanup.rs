@@ -2,25 +2,25 @@
 
 use std::fmt;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::join_with_and;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::normalised;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::shoot::Shoot;
+use cpcap_gardener::shoot::validation::{plan_cleanup, plan_routine_cleanup};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value as Json;
 
 use super::{ShootForecast, UPDATE_REJECTED, VersionComponent, VersionForecast, WindowForecast};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::join_with_and;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::normalised;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::shoot::Shoot;
-use crate::gardener::shoot::validation::{plan_cleanup, plan_routine_cleanup};
 
 const ADDONS: [(&str, &str); 2] =
     [("nginxIngress", "nginx-ingress"), ("kubernetesDashboard", "kubernetes-dashboard")];
 
 /// A setting that maintenance removes or rewrites.
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
-pub(crate) struct SettingChange {
+pub struct SettingChange {
     /// The field.
     field: String,
     /// The name of the list item, such as an admission plugin.
@@ -79,7 +79,7 @@ impl fmt::Display for SettingChange {
 }
 
 /// The settings that one window changes.
-pub(crate) struct WindowCleanup {
+pub struct WindowCleanup {
     /// The index of the window.
     pub window: usize,
     /// Whether the API server rejects the window, so that nothing changes until that is resolved.
@@ -102,10 +102,7 @@ impl fmt::Display for WindowCleanup {
 
 /// Lists each setting with the first window that changes it. If that window is rejected, the
 /// setting is listed again with the first admitted one.
-pub(crate) fn list_cleanups(
-    forecast: &ShootForecast<'_>,
-    item: &DecodedObject<'_>,
-) -> Vec<WindowCleanup> {
+pub fn list_cleanups(forecast: &ShootForecast<'_>, item: &DecodedObject<'_>) -> Vec<WindowCleanup> {
     let mut cleanups: Vec<WindowCleanup> = Vec::new();
     for (index, window) in forecast.windows.iter().enumerate() {
         let mut changes = plan_changes(window, item);

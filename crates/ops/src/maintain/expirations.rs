@@ -1,15 +1,16 @@
 //! Finds the dates on which the versions that a Shoot is left with expire.
 
+use cpcap_analysis::messages::format_date;
+use cpcap_analysis::messages::maintenance::next_expiration;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::shoot::ProfileCatalog;
+
 use super::{ShootForecast, VersionForecast};
-use crate::analysis::messages::format_date;
-use crate::analysis::messages::maintenance::next_expiration;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::gardener::shoot::ProfileCatalog;
 
 /// Adds the expiration dates to the reasons in the last window, and returns the earliest.
-pub(in crate::ops) fn explain_expirations(
+pub(crate) fn explain_expirations(
     forecast: &mut ShootForecast<'_>,
     catalog: &ProfileCatalog<'_>,
 ) -> Option<Time> {

@@ -2,17 +2,18 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::messages::flavors::name_selection;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::matching::Matcher;
+
 use super::{ShootForecast, VersionDetails};
-use crate::analysis::messages::flavors::name_selection;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::Matcher;
 
 /// An image, its version and the selected flavors.
 type Selection<'v> = (&'v str, &'v str, SelectionOutcome);
 
 /// The names of the flavors that the Shoots of one profile get.
 #[derive(Debug, Default)]
-pub(crate) struct FlavorNames<'v>(HashMap<Selection<'v>, Option<String>>);
+pub struct FlavorNames<'v>(HashMap<Selection<'v>, Option<String>>);
 
 impl<'v> FlavorNames<'v> {
     pub(super) fn add(&mut self, shoot: &ShootForecast<'v>, matcher: &Matcher<'_, '_>) {
@@ -25,7 +26,7 @@ impl<'v> FlavorNames<'v> {
     }
 
     /// Returns `None` if no flavor is selected.
-    pub(crate) fn get(&self, image: Option<&'v str>, side: &VersionDetails<'v>) -> Option<&str> {
+    pub fn get(&self, image: Option<&'v str>, side: &VersionDetails<'v>) -> Option<&str> {
         self.0.get(&find_selection(image, side)?)?.as_deref()
     }
 }

@@ -3,27 +3,28 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::binding_successors::link_binding_successors;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::profile_errors::{AnswerKind, ProfileErrors, ShootQuestion, UnknownAnswer};
+use cpcap_analysis::resolution::effective_profile::{
+    EffectiveProfile, ProfileObjects, SHOOT_RELEVANT_FIELDS,
+};
+use cpcap_analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::pool::Detach as _;
+use cpcap_base::source::Span;
+use cpcap_gardener::maintenance::Maintenance;
+use cpcap_linter::lint::ValidatedProfiles;
+
 use super::expirations::explain_expirations;
 use super::{
     DocumentLocation, FlavorNames, FleetSimulator, ForecastOptions, MaintainReport, ShootForecast,
     VariantChange, VersionCalendar, build_calendar, profile,
 };
-use crate::analysis::Snapshot;
-use crate::analysis::binding_successors::link_binding_successors;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, ShootQuestion, UnknownAnswer};
-use crate::analysis::resolution::effective_profile::{
-    EffectiveProfile, ProfileObjects, SHOOT_RELEVANT_FIELDS,
-};
-use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::pool::Detach as _;
-use crate::base::source::Span;
-use crate::gardener::maintenance::Maintenance;
-use crate::linter::lint::ValidatedProfiles;
 
 /// The forecast for the Shoots in the input, or for its profiles.
 #[derive(Debug, Default)]
@@ -32,18 +33,21 @@ pub struct MaintenanceForecast<'v> {
     /// What `cpcap maintain --format json` prints.
     pub report: MaintainReport<'v>,
     /// One entry for each Shoot in `report`.
-    pub(crate) shoots: Vec<SimulatedShoot<'v>>,
+    #[doc(hidden)]
+    pub shoots: Vec<SimulatedShoot<'v>>,
     /// The profiles of the Shoots, or those in `report`.
-    pub(crate) profiles: HashSet<ObjectId<'v>>,
+    #[doc(hidden)]
+    pub profiles: HashSet<ObjectId<'v>>,
     /// The objects that could not be simulated.
     pub unanswered: Vec<UnresolvedShoot<'v>>,
     /// The answers that depend on an error in a profile.
-    pub(crate) unknown: Vec<UnknownAnswer>,
+    #[doc(hidden)]
+    pub unknown: Vec<UnknownAnswer>,
 }
 
 /// What a report needs to know about a Shoot besides its [`ShootForecast`].
 #[derive(Debug)]
-pub(crate) struct SimulatedShoot<'v> {
+pub struct SimulatedShoot<'v> {
     pub item: &'v DecodedObject<'v>,
     /// The fields that the API server cannot default.
     pub undefaulted: Vec<(Span, FieldPath)>,
@@ -64,7 +68,7 @@ type LocatedShoot<'a, 'v> =
     (&'a DecodedObject<'a>, Result<ProfileObjects<'a>, UnresolvedShoot<'v>>);
 
 /// Simulates the maintenance of all Shoots in the input.
-pub(crate) fn simulate_shoots<'v, 'a>(
+pub fn simulate_shoots<'v, 'a>(
     snapshot: &'v Snapshot<'a>,
     validated: &ValidatedProfiles<'a>,
     options: ForecastOptions,
@@ -166,7 +170,7 @@ fn simulate_group<'v, 'a>(
 
 /// Lists the classification changes of each profile within the inclusive `range`, and the versions that
 /// lack an upgrade path from `now` onwards.
-pub(crate) fn simulate_profiles<'v, 'a>(
+pub fn simulate_profiles<'v, 'a>(
     snapshot: &'v Snapshot<'a>,
     validated: &ValidatedProfiles<'a>,
     now: Time,
@@ -222,7 +226,7 @@ fn remove_invalid_upgrades<'a>(
 }
 
 /// Builds the calendar of each profile, or says which error it depends on.
-pub(crate) fn build_calendars<'a>(
+pub fn build_calendars<'a>(
     snapshot: &Snapshot<'a>,
     forecast: &MaintenanceForecast<'_>,
     validated: &ValidatedProfiles<'a>,

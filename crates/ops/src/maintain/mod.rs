@@ -16,39 +16,40 @@ mod simulation;
 mod variants;
 mod windows;
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::codes::codes;
-use crate::analysis::resolution::effective_profile::ProfileName;
-use crate::base::model::object::qualified_name;
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::base::source::Sources;
-use crate::gardener::maintenance::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::ProfileName;
+use cpcap_base::codes;
+use cpcap_base::impl_detach;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_gardener::maintenance::{
     Absence, CandidateSkipReason, ImageFilter, ImagesFault, NoUpdateReason, Outcome, Strategy,
     Transition, UpdateCause, UpdateFailure, UpdateMethod,
 };
+use schemars::JsonSchema;
+use serde::Serialize;
 
-pub(crate) use admission::UPDATE_REJECTED;
+pub use admission::UPDATE_REJECTED;
 pub(super) use artifact::{find_pool_artifact, find_pool_reference, select_pool_image};
-pub(crate) use calendar::{
+pub use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
-pub(crate) use cleanup::{SettingChange, WindowCleanup, list_cleanups};
-pub(crate) use flavor_names::FlavorNames;
-pub use fleet::MaintenanceForecast;
-pub(crate) use fleet::{SimulatedShoot, build_calendars, simulate_profiles, simulate_shoots};
-pub(crate) use node_totals::NodesOnDate;
+pub use cleanup::{SettingChange, WindowCleanup, list_cleanups};
+pub use flavor_names::FlavorNames;
+pub use fleet::{
+    MaintenanceForecast, SimulatedShoot, build_calendars, simulate_profiles, simulate_shoots,
+};
+pub use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;
 pub use simulation::{forecast_profiles, forecast_shoots};
-pub(crate) use variants::{UnbootableTarget, VARIANT_REMARK, VariantChange};
+pub(crate) use variants::UnbootableTarget;
+pub use variants::{VARIANT_REMARK, VariantChange};
 pub(crate) use windows::FleetSimulator;
 
 /// The version of the JSON format. Adding fields does not change it.
-pub(crate) const SCHEMA_VERSION: u32 = 1;
+pub const SCHEMA_VERSION: u32 = 1;
 
 /// The location of an object.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
@@ -421,7 +422,7 @@ pub struct MissingUpgradePath<'a> {
 impl<'a> DocumentLocation<'a> {
     /// Returns the location of an object.
     #[must_use]
-    pub(crate) fn of(item: &DecodedObject<'_>, sources: &'a Sources) -> Self {
+    pub fn of(item: &DecodedObject<'_>, sources: &'a Sources) -> Self {
         Self {
             file: sources.get(item.file).name(),
             // An export is one List, whatever the position of the object in it.
@@ -439,19 +440,19 @@ impl Default for MaintainReport<'_> {
 impl ShootForecast<'_> {
     /// Whether a window fails, or selects a version without an image reference.
     #[must_use]
-    pub(crate) fn fails(&self) -> bool {
+    pub fn fails(&self) -> bool {
         self.windows.iter().any(|window| {
             window.fails || window.versions.iter().any(|version| version.moves_to_nothing)
         })
     }
 
     /// `NAMESPACE/NAME`
-    pub(crate) fn qualified_name(&self) -> String {
+    pub fn qualified_name(&self) -> String {
         qualified_name(self.namespace.unwrap_or_default(), self.name)
     }
 
     /// The most severe result in any window.
-    pub(crate) fn worst_outcome(&self) -> UpdateOutcome {
+    pub fn worst_outcome(&self) -> UpdateOutcome {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
         if self.fails() {
             UpdateOutcome::Fails
@@ -462,11 +463,11 @@ impl ShootForecast<'_> {
 }
 
 impl VersionForecast<'_> {
-    pub(crate) fn is_updated(&self) -> bool {
+    pub fn is_updated(&self) -> bool {
         self.after.is_some()
     }
 
-    pub(crate) fn fails(&self) -> bool {
+    pub fn fails(&self) -> bool {
         self.outcome == UpdateOutcome::Fails
     }
 }

@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::nodes::{NodeAction, NodeRange};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::nodes::{list_node_actions, running_pools};
 use super::{MaintenanceForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::gardener::nodes::{NodeAction, NodeRange};
-use crate::ops::maintain::SimulatedShoot;
+use crate::maintain::SimulatedShoot;
 
 /// What one window does to the nodes of one pool.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct PoolUpdate<'v> {
+pub struct PoolUpdate<'v> {
     pub shoot: &'v ShootForecast<'v>,
     pub window: &'v WindowForecast<'v>,
     pub pool: &'v str,
@@ -26,7 +26,7 @@ pub(crate) struct PoolUpdate<'v> {
 /// The nodes that are drained on one date. They count once for each window that updates them.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct NodesOnDate {
+pub struct NodesOnDate {
     /// The lifecycle date that triggers the updates. Null for the first windows.
     #[schemars(with = "Option<String>")]
     pub date: Option<Time>,
@@ -42,7 +42,8 @@ pub(crate) struct NodesOnDate {
 
 impl<'v> MaintenanceForecast<'v> {
     /// Lists each pool once for each window that updates it, with the strongest action.
-    pub(crate) fn pool_updates(&'v self) -> Vec<PoolUpdate<'v>> {
+    #[doc(hidden)]
+    pub fn pool_updates(&'v self) -> Vec<PoolUpdate<'v>> {
         let mut updates = Vec::new();
         for (shoot, SimulatedShoot { item, .. }) in self.report.shoots.iter().zip(&self.shoots) {
             let pools = running_pools(item, &Shoot::read(item.cursor()));
@@ -78,7 +79,8 @@ impl<'v> MaintenanceForecast<'v> {
     }
 
     /// Sums the drained nodes by date, starting with the first windows.
-    pub(crate) fn nodes_by_date(&'v self) -> Vec<NodesOnDate> {
+    #[doc(hidden)]
+    pub fn nodes_by_date(&'v self) -> Vec<NodesOnDate> {
         let mut dates: BTreeMap<_, NodesOnDate> = BTreeMap::new();
         let mut counted = HashSet::new();
         for update in

@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::join_truncated;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_gardener::nodes::{NodeAction, NodeRange, PoolState, is_hibernated};
+
 use super::{ShootForecast, VersionComponent, VersionForecast, WindowForecast};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::join_truncated;
-use crate::base::model::shoot::Shoot;
-use crate::gardener::nodes::{NodeAction, NodeRange, PoolState, is_hibernated};
 
 /// The pools that have nodes.
 pub(super) fn running_pools<'v>(item: &DecodedObject<'_>, shoot: &Shoot<'v>) -> Vec<PoolState<'v>> {

@@ -1,18 +1,18 @@
 //! Finds the classification changes and missing upgrade paths of a profile.
 
-use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::gardener::maintenance::{DeadEndVersion, Maintenance, StuckOn};
-use crate::gardener::matching::Matcher;
-use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ProfileForecast};
+use cpcap_analysis::messages::QuoteStyle;
+use cpcap_analysis::messages::maintenance::explain_missing_upgrade_path;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_gardener::maintenance::{DeadEndVersion, Maintenance, StuckOn};
+use cpcap_gardener::matching::Matcher;
+
+use crate::maintain::{DocumentLocation, MissingUpgradePath, ProfileForecast};
 
 /// Reports on a profile for the inclusive `range`.
-#[must_use]
 pub(super) fn forecast_profile<'v>(
     effective: &EffectiveProfile<'v>,
     maintenance: &Maintenance<'_, '_, 'v>,

@@ -1,25 +1,26 @@
 //! Explains the maintenance windows of one Shoot.
 
-use super::admission::reject_window;
-use crate::analysis::forecast::{ForecastSubject, ForecastWindow};
-use crate::analysis::messages::maintenance::{
+use cpcap_analysis::forecast::{ForecastSubject, ForecastWindow};
+use cpcap_analysis::messages::maintenance::{
     self, PoolContext, explain_missing_upgrade_path, last_transition, next_expiration,
 };
-use crate::analysis::messages::{QuoteStyle, artifacts, format_date};
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::maintenance::{
+use cpcap_analysis::messages::{QuoteStyle, artifacts, format_date};
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::maintenance::{
     Absence, CandidateExclusion, Cluster, ExcludedTargets, ForcedUpdateScope, ImageFilter,
     ImagesFault, InPlaceFault, KubernetesStep, MaintainedPool, Maintenance, NoUpdateReason,
     Outcome, SimulatedWindow, Strategy, UpdateCause, UpdateMethod, UpdateScope, VersionUpdate,
 };
-use crate::gardener::provider::lookup;
-use crate::ops::maintain::{
+use cpcap_gardener::provider::lookup;
+
+use super::admission::reject_window;
+use crate::maintain::{
     AutoUpdateReport, CANDIDATE, DocumentLocation, FilterReport, MissingVersionReport,
     ShootForecast, UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails,
     VersionForecast, WindowForecast, find_pool_reference, select_pool_image,

@@ -1,16 +1,16 @@
 //! Marks the updates of a maintenance forecast that move a pool to an image for other hardware.
 
-use super::{ShootForecast, VersionComponent};
-use crate::analysis::forecast::{ForecastWindow, Forecaster};
-use crate::analysis::messages::answers::describe_conflict;
-use crate::gardener::flavor_map::HardwareConflict;
+use cpcap_analysis::forecast::{ForecastWindow, Forecaster};
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_gardener::flavor_map::HardwareConflict;
 
-pub(crate) const VARIANT_REMARK: &str =
-    "the target is a different variant, built for other hardware";
+use super::{ShootForecast, VersionComponent};
+
+pub const VARIANT_REMARK: &str = "the target is a different variant, built for other hardware";
 
 /// An update of a pool to an image for other hardware.
 #[derive(Debug)]
-pub(crate) struct VariantChange {
+pub struct VariantChange {
     pub image: String,
     pub from: String,
     pub to: String,
@@ -18,7 +18,7 @@ pub(crate) struct VariantChange {
 
 /// The target of an update that the pool's machine type cannot boot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct UnbootableTarget {
+pub struct UnbootableTarget {
     pub image: String,
     pub version: String,
     pub conflict: HardwareConflict,

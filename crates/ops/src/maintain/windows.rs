@@ -3,19 +3,20 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::analysis::forecast::{ForecastSubject, ForecastWindow, Forecaster, equivalence_key};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::memo::Memo;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::ops::maintain::cleanup::explain_cleanups;
-use crate::ops::maintain::nodes::explain_node_effects;
-use crate::ops::maintain::shoot::report_shoot;
-use crate::ops::maintain::variants::{UnsuitableUpdates, explain_unsuitable_updates};
-use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
+use cpcap_analysis::forecast::{ForecastSubject, ForecastWindow, Forecaster, equivalence_key};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+
+use crate::maintain::cleanup::explain_cleanups;
+use crate::maintain::nodes::explain_node_effects;
+use crate::maintain::shoot::report_shoot;
+use crate::maintain::variants::{UnsuitableUpdates, explain_unsuitable_updates};
+use crate::maintain::{ForecastOptions, ShootForecast, SimulationMode};
 
 /// The windows of equivalent Shoots, and the date of the first update or failure after them.
 type SharedWindows<'v> = (Arc<[ForecastWindow<'v>]>, Option<Time>);

@@ -1,15 +1,15 @@
 //! Decides whether a machine can start in the requested regions.
 
+use cpcap_gardener::flavor_map::MapCell;
+use cpcap_gardener::matching::{BastionSelection, MachineGroup, regions_without_machine_type};
+use cpcap_gardener::provider::lookup::NoArtifact;
+
 use super::mapped::MappedResult;
 use super::query::QueryResult;
-use crate::gardener::flavor_map::MapCell;
-use crate::gardener::matching::{BastionSelection, MachineGroup, regions_without_machine_type};
-use crate::gardener::provider::lookup::NoArtifact;
 
 impl QueryResult<'_, '_, '_> {
     /// Returns whether a new worker pool can use any requested combination, or whether the bastion
     /// can start.
-    #[must_use]
     pub(crate) fn any_compatible(&self) -> bool {
         MappedResult::new(self, None).any_compatible()
     }
@@ -24,7 +24,7 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Returns the versions that are compatible with a machine type group, in image order.
-    pub(crate) fn compatible_versions(
+    pub fn compatible_versions(
         &self,
         group: &MachineGroup<'_, '_, '_>,
     ) -> impl Iterator<Item = usize> {
@@ -33,7 +33,7 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Returns whether a compatible version can start in a requested region.
-    pub(crate) fn can_start(&self, machine: usize, version: usize) -> bool {
+    pub fn can_start(&self, machine: usize, version: usize) -> bool {
         if !self.in_regions {
             return true;
         }
@@ -44,7 +44,7 @@ impl<'v> MappedResult<'v> {
 
     /// Returns whether a bastion can start in any requested region. Unknown artifacts are assumed to
     /// exist.
-    pub(crate) fn can_start_bastion(&self, bastion: &BastionSelection<'_>) -> bool {
+    pub fn can_start_bastion(&self, bastion: &BastionSelection<'_>) -> bool {
         self.resolve_bastion(bastion).is_some_and(|resolved| {
             let results = resolved.artifacts.iter().map(|regional| {
                 let may_exist = matches!(regional.found, Ok(_) | Err(NoArtifact::Elsewhere));
@@ -55,7 +55,7 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Returns the requested regions in which no zone offers the machine type.
-    pub(crate) fn regions_without_type(&self, machine: usize) -> Vec<&'v str> {
+    pub fn regions_without_type(&self, machine: usize) -> Vec<&'v str> {
         let name = *self.matcher.machines()[machine].machine_type.name;
         regions_without_machine_type(self.matcher.profile(), name)
             .map(|region| *region.name)

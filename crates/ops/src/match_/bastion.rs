@@ -1,12 +1,13 @@
 //! Looks up the provider images of a bastion.
 
+use cpcap_gardener::matching::BastionSelection;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::lookup::InRegions;
+
 use super::mapped::MappedResult;
-use crate::gardener::matching::BastionSelection;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::InRegions;
 
 /// A bastion whose machine type and image version are determined.
-pub(crate) struct ResolvedBastion<'t> {
+pub struct ResolvedBastion<'t> {
     /// An index into `Matcher::machines`.
     pub machine: usize,
     /// An index into `Matcher::versions`.
@@ -20,10 +21,7 @@ pub(crate) struct ResolvedBastion<'t> {
 
 impl<'t> MappedResult<'t> {
     /// Returns `None` if no machine type or version could be selected.
-    pub(crate) fn resolve_bastion(
-        &self,
-        bastion: &BastionSelection<'_>,
-    ) -> Option<ResolvedBastion<'t>> {
+    pub fn resolve_bastion(&self, bastion: &BastionSelection<'_>) -> Option<ResolvedBastion<'t>> {
         let machine = bastion.machine?.index;
         let index = bastion.version?.index;
         let image = *self.matcher.versions()[index].image.name;

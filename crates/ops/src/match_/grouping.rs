@@ -2,15 +2,16 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
+
 use super::mapped::MappedResult;
 use super::query::QueryResult;
-use crate::base::grouping::group_by_key;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
 
 /// Which groups of a result are split by hardware conflicts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum HardwareSplit {
+pub enum HardwareSplit {
     /// The groups say only what Gardener does.
     Nothing,
     /// For callers that ask about each version. They read the groups of versions only to say why

@@ -1,14 +1,15 @@
 //! Leaves out the answers of `match` that depend on an invalid entry.
 
-use super::MatchOptions;
-use crate::analysis::profile_errors::{
+use cpcap_analysis::profile_errors::{
     AnswerKind, ErrorScope, ProfileError, ProfileErrors, UnknownAnswer,
 };
-use crate::base::model::time::Time;
-use crate::gardener::matching::{DefaultFault, DefaultImageVersion, MatchResults, Matcher};
+use cpcap_base::model::time::Time;
+use cpcap_gardener::matching::{DefaultFault, DefaultImageVersion, MatchResults, Matcher};
+
+use super::MatchOptions;
 
 /// Finds an error on which every answer to the query depends.
-pub(crate) fn find_fatal_error<'e>(
+pub fn find_fatal_error<'e>(
     errors: &'e ProfileErrors,
     options: &MatchOptions<'_>,
 ) -> Option<&'e ProfileError> {

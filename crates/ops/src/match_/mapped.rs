@@ -3,14 +3,15 @@
 use std::ops::Deref;
 use std::sync::OnceLock;
 
+use cpcap_analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
+use cpcap_gardener::flavor_map::kubelets::{KubeletRestriction, list_kubelet_restrictions};
+use cpcap_gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence, Replacement};
+use cpcap_gardener::hardware::BootIndex;
+
 use super::query::QueryResult;
-use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
-use crate::gardener::flavor_map::kubelets::{KubeletRestriction, list_kubelet_restrictions};
-use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence, Replacement};
-use crate::gardener::hardware::BootIndex;
 
 /// A [`QueryResult`] and the provider images in its regions.
-pub(crate) struct MappedResult<'v> {
+pub struct MappedResult<'v> {
     pub result: &'v QueryResult<'v, 'v, 'v>,
     pub map: FlavorMap<'v, 'v>,
     /// The answers that were removed from `result`.
@@ -29,10 +30,7 @@ impl<'v> Deref for MappedResult<'v> {
 
 impl<'v> MappedResult<'v> {
     /// The result must have been split by the same hardware, unless it has only one pair.
-    pub(crate) fn new(
-        result: &'v QueryResult<'v, 'v, 'v>,
-        boot_index: Option<&'v BootIndex>,
-    ) -> Self {
+    pub fn new(result: &'v QueryResult<'v, 'v, 'v>, boot_index: Option<&'v BootIndex>) -> Self {
         let context = result.decoded_artifacts();
         let regions = context.map_or(result.regions, |context| context.regions);
         let catalog = context.map(|context| context.catalog);
@@ -51,7 +49,7 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Whether a new worker pool with a machine type gets working machines from a version.
-    pub(crate) fn runs(&self, machine: usize, version: usize) -> bool {
+    pub fn runs(&self, machine: usize, version: usize) -> bool {
         let entry = &self.matcher.versions()[version];
         let image = *entry.image.name;
         let name = *entry.version.version();
@@ -64,7 +62,7 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Returns the constraint of a version, if it excludes an offered Kubernetes version.
-    pub(crate) fn find_restriction(&self, version: usize) -> Option<&KubeletRestriction<'v>> {
+    pub fn find_restriction(&self, version: usize) -> Option<&KubeletRestriction<'v>> {
         let versions = self.matcher.versions();
         let entry = &versions[version];
         let constraint = entry.version.kubelet_version_constraint.value?;
@@ -77,12 +75,12 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Whether the constraint of a version excludes every offered Kubernetes version.
-    pub(crate) fn lacks_kubernetes(&self, version: usize) -> bool {
+    pub fn lacks_kubernetes(&self, version: usize) -> bool {
         self.find_restriction(version).is_some_and(|restriction| restriction.allowed.is_empty())
     }
 
     /// Lists the constraints of the requested versions that are compatible with a machine type.
-    pub(crate) fn list_restrictions(&self) -> Vec<KubeletRestriction<'v>> {
+    pub fn list_restrictions(&self) -> Vec<KubeletRestriction<'v>> {
         let images = self.answers.machines.iter().flat_map(|group| &group.images);
         let versions = images.flat_map(|image| image.fitting.iter().copied());
         list_kubelet_restrictions(self.matcher, versions, self.answers.now)
@@ -90,7 +88,7 @@ impl<'v> MappedResult<'v> {
 
     /// Returns the version of an image that best replaces a version or prefix, which the image need
     /// not have.
-    pub(crate) fn find_replacement(
+    pub fn find_replacement(
         &self,
         machine: usize,
         image: usize,
@@ -104,7 +102,7 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Whether a requested version of the image at an index was left out.
-    pub(crate) fn has_unknown_version(&self, image: usize) -> bool {
+    pub fn has_unknown_version(&self, image: usize) -> bool {
         let name = Some(self.image_name(image));
         self.unknown.iter().any(|answer| {
             answer.is_about(AnswerKind::ImageVersion, name)
@@ -113,19 +111,19 @@ impl<'v> MappedResult<'v> {
     }
 
     /// Returns the answer for a machine type index and a version index.
-    pub(crate) fn answer(&self, machine: usize, version: usize) -> Answer<'v> {
+    pub fn answer(&self, machine: usize, version: usize) -> Answer<'v> {
         self.map.answer(&self.matcher.machines()[machine], version)
     }
 
     /// Returns the name of the flavor that a machine type gets, if the version has flavors.
-    pub(crate) fn name_flavor(&self, machine: usize, version: usize) -> Option<&'v str> {
+    pub fn name_flavor(&self, machine: usize, version: usize) -> Option<&'v str> {
         let matcher = self.result.matcher;
         let flavor = self.map.find_flavor(&matcher.machines()[machine], version)?;
         Some(matcher.flavor_name(&matcher.versions()[version], flavor))
     }
 
     /// Returns the provider images for a machine type index and a version index, if they are known.
-    pub(crate) fn cell(&self, machine: usize, version: usize) -> Option<MapCell<'_, 'v, 'v>> {
+    pub fn cell(&self, machine: usize, version: usize) -> Option<MapCell<'_, 'v, 'v>> {
         self.map.cell(self.matcher.machines()[machine].class, version)
     }
 }

@@ -14,27 +14,27 @@ mod result;
 mod unknown_names;
 mod unreadable;
 
-use crate::analysis::Snapshot;
-use crate::analysis::messages::replaced_flavors::describe_replaced_flavors;
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::time::Time;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{Matcher, Query, ResolvedQuery};
-use crate::gardener::provider::lookup::Catalog;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::messages::replaced_flavors::describe_replaced_flavors;
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_gardener::matching::{Matcher, Query, ResolvedQuery};
+use cpcap_gardener::provider::lookup::Catalog;
 
-pub(crate) use bastion::ResolvedBastion;
-pub(crate) use grouping::HardwareSplit;
-pub(crate) use invalid_entries::find_fatal_error;
-pub(crate) use mapped::MappedResult;
-pub(crate) use query::{ArtifactContext, MatchQuery, QueryResult};
-pub(crate) use result::{MatchResult, MatchVerdict};
-pub(crate) use unknown_names::{MatchError, NameLookup, require_known_names};
-pub(crate) use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};
+pub use bastion::ResolvedBastion;
+pub use grouping::HardwareSplit;
+pub use invalid_entries::find_fatal_error;
+pub use mapped::MappedResult;
+pub use query::{ArtifactContext, MatchQuery, QueryResult};
+pub use result::{MatchResult, MatchVerdict};
+pub use unknown_names::{MatchError, NameLookup, require_known_names};
+pub use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};
 
 /// What to match.
-pub(crate) struct MatchOptions<'o> {
+pub struct MatchOptions<'o> {
     pub query: Query,
     /// Empty for all regions.
     pub regions: &'o [String],
@@ -46,7 +46,7 @@ pub(crate) struct MatchOptions<'o> {
 }
 
 /// The requested entries of one profile, with their compatibility and provider images.
-pub(crate) struct ProfileMatch<'p, 't> {
+pub struct ProfileMatch<'p, 't> {
     pub profile: &'p EffectiveProfile<'t>,
     /// The profile before defaulting.
     pub written: CloudProfile<'t>,
@@ -58,7 +58,7 @@ pub(crate) struct ProfileMatch<'p, 't> {
 }
 
 impl<'p, 't> ProfileMatch<'p, 't> {
-    pub(crate) fn new(
+    pub fn new(
         profile: &'p EffectiveProfile<'t>,
         options: &MatchOptions<'_>,
         snapshot: &Snapshot<'t>,
@@ -83,7 +83,7 @@ impl<'p, 't> ProfileMatch<'p, 't> {
     }
 
     /// Answers the query with the classifications at `now`. `errors` are those of the profile.
-    pub(crate) fn answer<'m>(
+    pub fn answer<'m>(
         &'m self,
         options: &'m MatchOptions<'_>,
         errors: ProfileErrors,
@@ -94,7 +94,7 @@ impl<'p, 't> ProfileMatch<'p, 't> {
     }
 
     /// Names the requested versions whose written flavors the provider's webhook replaces.
-    pub(crate) fn describe_replaced_flavors(&self) -> Option<String> {
+    pub fn describe_replaced_flavors(&self) -> Option<String> {
         let versions = self.entries.versions.iter().map(|index| &self.matcher.versions()[*index]);
         describe_replaced_flavors(
             self.profile,

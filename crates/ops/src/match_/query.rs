@@ -1,20 +1,21 @@
 //! Runs a `match` query against a profile, for commands and the language server.
 
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::gardener::matching::{
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::matching::{
     BastionSelection, MatchRequest, MatchResults, Matcher, QueriedSide, ResolvedQuery,
     ValueOrigins, ask, select_bastion,
 };
-use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::provider::part::Undecodable;
-use crate::ops::match_::{MatchOptions, ProfileMatch};
+use cpcap_gardener::provider::lookup::Catalog;
+use cpcap_gardener::provider::part::Undecodable;
+
+use crate::match_::{MatchOptions, ProfileMatch};
 
 /// The parameters of a query.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MatchQuery<'q> {
+pub struct MatchQuery<'q> {
     /// Whether machine types, images or both were requested.
     pub asked: QueriedSide,
     /// The requested version or version prefix.
@@ -31,7 +32,7 @@ pub(crate) struct MatchQuery<'q> {
 
 /// The context for artifact lookups.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ArtifactContext<'m, 'a, 't> {
+pub struct ArtifactContext<'m, 'a, 't> {
     /// Looks artifacts up in `providerConfig`.
     pub catalog: &'m Catalog<'a, 't>,
     /// The requested regions, or all regions of the profile.
@@ -42,7 +43,7 @@ pub(crate) struct ArtifactContext<'m, 'a, 't> {
 
 /// What Gardener does with the requested entries of one profile.
 #[derive(Debug)]
-pub(crate) struct QueryResult<'m, 'a, 't> {
+pub struct QueryResult<'m, 'a, 't> {
     /// The name of the profile.
     pub name: ProfileName<'m>,
     /// The field path of the displayed spec.
@@ -101,7 +102,7 @@ impl<'m, 'a, 't> QueryResult<'m, 'a, 't> {
     /// Runs the query. `written` is the profile before defaulting, and `entries` holds the entries
     /// that match the requested names.
     #[must_use]
-    pub(crate) fn new(
+    pub fn new(
         (profile, written): (&'m EffectiveProfile<'t>, &'a CloudProfile<'t>),
         (matcher, catalog): (&'m Matcher<'a, 't>, Option<&'m Catalog<'a, 't>>),
         entries: ResolvedQuery,
@@ -146,17 +147,17 @@ impl<'m, 'a, 't> QueryResult<'m, 'a, 't> {
     }
 
     /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
-    pub(crate) fn decoded_artifacts(&self) -> Option<ArtifactContext<'m, 'a, 't>> {
+    pub fn decoded_artifacts(&self) -> Option<ArtifactContext<'m, 'a, 't>> {
         self.artifacts.filter(|lookup| lookup.undecodable.is_none())
     }
 
     /// Returns the number of requested images.
-    pub(crate) fn image_count(&self) -> usize {
+    pub fn image_count(&self) -> usize {
         self.answers.machines.first().map_or(0, |group| group.images.len())
     }
 
     /// Returns the name of the image at an index in the profile.
-    pub(crate) fn image_name(&self, image: usize) -> &'t str {
+    pub fn image_name(&self, image: usize) -> &'t str {
         *self.matcher.profile().machine_images[image].name
     }
 }

@@ -1,16 +1,17 @@
 //! The whole answer of `match` for one profile, with its verdict.
 
+use cpcap_analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
+use cpcap_gardener::hardware::BootIndex;
+
 use super::grouping::HardwareSplit;
 use super::invalid_entries::withhold_answers;
 use super::mapped::MappedResult;
 use super::query::QueryResult;
-use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
-use crate::gardener::hardware::BootIndex;
 
 /// Whether a new worker pool can use a requested combination, or the bastion can start. The verdict
 /// for several profiles is their maximum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum MatchVerdict {
+pub enum MatchVerdict {
     #[default]
     Incompatible,
     /// Only an entry with an error could be compatible.
@@ -19,7 +20,7 @@ pub(crate) enum MatchVerdict {
 }
 
 /// A [`QueryResult`] that takes the profile's errors and the real hardware into account.
-pub(crate) struct MatchResult<'m> {
+pub struct MatchResult<'m> {
     pub verdict: MatchVerdict,
     /// The answers that depend on an error.
     pub unknown: Vec<UnknownAnswer>,
@@ -29,7 +30,7 @@ pub(crate) struct MatchResult<'m> {
 }
 
 impl<'m> MatchResult<'m> {
-    pub(crate) fn new(
+    pub fn new(
         mut known: QueryResult<'m, 'm, 'm>,
         errors: ProfileErrors,
         boot_index: BootIndex,
@@ -48,7 +49,7 @@ impl<'m> MatchResult<'m> {
     }
 
     /// Adds a flavor map, which answers for each pair when it is first asked.
-    pub(crate) fn to_mapped(&self) -> MappedResult<'_> {
+    pub fn to_mapped(&self) -> MappedResult<'_> {
         MappedResult::new(&self.known, Some(&self.boot_index))
             .with_unknown(&self.unknown, &self.errors)
     }

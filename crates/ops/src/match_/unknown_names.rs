@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use cpcap_analysis::messages::suggestion::format_suggestion;
+use cpcap_gardener::matching::{Matcher, QueriedKind, Query, UnmatchedName};
+
 use super::{MatchOptions, ProfileMatch};
-use crate::analysis::messages::suggestion::format_suggestion;
-use crate::gardener::matching::{Matcher, QueriedKind, Query, UnmatchedName};
 
 /// Something was requested that no profile has. Each message suggests an alternative.
 #[derive(Debug)]
-pub(crate) enum MatchError {
+pub enum MatchError {
     UnknownNames(Vec<String>),
     UnknownRegion(String),
 }
@@ -26,7 +27,7 @@ impl fmt::Display for MatchError {
 impl std::error::Error for MatchError {}
 
 /// Which of the requested names a profile lacks.
-pub(crate) struct NameLookup<'t> {
+pub struct NameLookup<'t> {
     /// Each with the names that the profile has instead.
     missing: BTreeMap<UnmatchedName, Vec<&'t str>>,
     /// All regions of the profile.
@@ -34,7 +35,7 @@ pub(crate) struct NameLookup<'t> {
 }
 
 impl<'t> NameLookup<'t> {
-    pub(crate) fn new(matched: &ProfileMatch<'_, 't>, query: &Query) -> Self {
+    pub fn new(matched: &ProfileMatch<'_, 't>, query: &Query) -> Self {
         let missing = matched.entries.missing.iter();
         Self {
             missing: missing
@@ -46,7 +47,7 @@ impl<'t> NameLookup<'t> {
 }
 
 /// Fails if a requested name or region is in none of the profiles.
-pub(crate) fn require_known_names(
+pub fn require_known_names(
     lookups: &[&NameLookup<'_>],
     options: &MatchOptions<'_>,
 ) -> Result<(), MatchError> {

@@ -1,22 +1,23 @@
 //! The fields that must be readable for a match to be reliable.
 
-use super::MatchOptions;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, IMAGE_REFERENCE_FIELDS, first_incomplete_field,
 };
-use crate::analysis::resolution::extension;
-use crate::analysis::resolution::parents::ParentIndex;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Sources;
+use cpcap_analysis::resolution::extension;
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Sources;
+
+use super::MatchOptions;
 
 /// The profile fields that determine compatibility.
-pub(crate) const COMPATIBILITY_FIELDS: &[&str] =
+pub const COMPATIBILITY_FIELDS: &[&str] =
     &["spec.machineCapabilities", "spec.machineImages", "spec.machineTypes"];
 
 /// Finds the first unreadable field that the result depends on.
-pub(crate) fn find_unreadable_field<'a>(
+pub fn find_unreadable_field<'a>(
     profile: &EffectiveProfile<'a>,
     options: &MatchOptions<'_>,
     parents: &ParentIndex<'a>,

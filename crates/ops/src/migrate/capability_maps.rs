@@ -1,12 +1,12 @@
 //! Writes the capabilities of machine types and image versions, with their comments.
 
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::NodeId;
+use cpcap_edit::{Fragment, FragmentItem, ObjectEditor, SourceLayout};
+use cpcap_gardener::capability::ARCHITECTURE;
 use serde_json::{Value as Json, json};
 
 use super::images::{self, DeclaredCapabilities};
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeId;
-use crate::edit::{Fragment, FragmentItem, ObjectEditor, SourceLayout};
-use crate::gardener::capability::ARCHITECTURE;
 
 /// Sets the `declared` capabilities in `map`, which belongs to the machine type `node` at `path`.
 pub(super) fn update_capabilities(

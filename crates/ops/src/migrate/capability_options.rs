@@ -3,16 +3,17 @@
 use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
+use cpcap_analysis::messages::{closest_match, did_you_mean, quoted, quoted_list};
+use cpcap_base::model::cloudprofile::CapabilityDefinition;
+use cpcap_base::model::name::{NameFault, unprefixed_fault};
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, RESERVED_PREFIX};
+use cpcap_gardener::matching::NamePattern;
+
 use super::MigrationFailure;
-use crate::analysis::messages::{closest_match, did_you_mean, quoted, quoted_list};
-use crate::base::model::cloudprofile::CapabilityDefinition;
-use crate::base::model::name::{NameFault, unprefixed_fault};
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, RESERVED_PREFIX};
-use crate::gardener::matching::NamePattern;
 
 /// A capability with its values, the preferred one first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CapabilitySpec {
+pub struct CapabilitySpec {
     /// Its name.
     pub name: String,
     /// Its values.
@@ -21,7 +22,7 @@ pub(crate) struct CapabilitySpec {
 
 /// Assigns capability values to machine types.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CapabilityAssignment {
+pub struct CapabilityAssignment {
     /// The capability's name.
     pub axis: String,
     /// The assigned values.
@@ -35,7 +36,7 @@ impl CapabilitySpec {
     ///
     /// # Errors
     /// Fails on invalid syntax, or if the API server would reject the capability.
-    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+    pub fn parse(text: &str) -> Result<Self, String> {
         parse_capability(text).map_err(|error| error.to_string())
     }
 
@@ -66,7 +67,7 @@ impl CapabilityAssignment {
     ///
     /// # Errors
     /// Fails on invalid syntax.
-    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+    pub fn parse(text: &str) -> Result<Self, String> {
         parse_assignment(text).map_err(|error| error.to_string())
     }
 }

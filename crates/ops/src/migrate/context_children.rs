@@ -1,20 +1,21 @@
 //! Finds the NamespacedCloudProfiles that are not migrated, and that their migrated parent breaks.
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::parse_files;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::messages::image_version;
+use cpcap_base::config::Settings;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::Sources;
+use cpcap_gardener::flavor_map::comparison::PairEffect;
+use cpcap_linter::lint::validate_profiles;
+
 use super::documents::FileRevision;
 use super::image_options::ImageAssignment;
 use super::pairs::{
     InheritedPairs, PairComparison, PairContext, VerificationOptions, compare_pairs,
 };
 use super::suggest::VersionMerge;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::parse_files;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::messages::image_version;
-use crate::base::config::Settings;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::Sources;
-use crate::gardener::flavor_map::comparison::PairEffect;
-use crate::linter::lint::validate_profiles;
 
 /// Returns, for each object of `file` at one of `positions`, how the new revision of `parent` harms it.
 pub(super) fn find_changed_children(

@@ -16,7 +16,7 @@ pub struct ArtifactDifference {
 
 impl ArtifactDifference {
     /// Whether the combination is repaired, or only gains an image from a merge or a corrected capability.
-    pub(crate) fn is_harmless(&self) -> bool {
+    pub fn is_harmless(&self) -> bool {
         let may_gain = self.cause.is_wanted() || self.cause == DifferenceCause::Fit;
         self.cause == DifferenceCause::Catalog || may_gain && self.before.is_none()
     }
@@ -47,7 +47,7 @@ pub enum DifferenceCause {
 
 impl DifferenceCause {
     #[must_use]
-    pub(crate) fn words(self) -> &'static str {
+    pub fn words(self) -> &'static str {
         match self {
             Self::Fit => "the image version's compatibility has changed",
             Self::Offer => "`providerConfig` maps it to a different image",
@@ -67,13 +67,12 @@ impl DifferenceCause {
     }
 
     /// Whether the image itself stays the same.
-    pub(crate) fn is_networking(self) -> bool {
+    pub fn is_networking(self) -> bool {
         matches!(self, Self::NetworkingOn | Self::NetworkingOff)
     }
 
     /// Whether the change is an improvement or was requested. It passes verification only if the
     /// combination did not run before.
-    #[must_use]
     pub(crate) fn is_wanted(self) -> bool {
         matches!(self, Self::LostInMerge | Self::United | Self::Catalog)
     }

@@ -3,11 +3,12 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_base::yaml::{self, YamlDocument};
+
 use super::MigrationChanges;
 use super::list_items::split_list;
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
-use crate::base::source::{FileId, Source, Sources};
-use crate::base::yaml::{self, YamlDocument};
 
 /// A revision of a file.
 #[derive(Clone, Copy, Debug)]
@@ -34,7 +35,7 @@ impl<'a> FileRevision<'a> {
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MigrationInputs<'s> {
+pub struct MigrationInputs<'s> {
     pub sources: &'s Sources,
     pub inputs: &'s [InputFile],
     /// The files that only provide parents and Shoots.

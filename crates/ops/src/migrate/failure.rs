@@ -2,13 +2,14 @@
 
 use std::fmt;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Finding;
+
 use super::MigrationErrorMessage;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Finding;
 
 /// Why a profile cannot be migrated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MigrationFailure {
+pub struct MigrationFailure {
     /// The reason, as a sentence.
     pub why: MigrationErrorMessage,
     /// Details to print on separate lines.

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::ParentProfile;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::FileId;
-use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::effective;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::parents::ParentProfile;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::FileId;
+use cpcap_gardener::capability::ARCHITECTURES;
+use cpcap_gardener::effective;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// The capability values that a CloudProfile's children require.
 #[derive(Clone, Debug, Default)]

@@ -4,20 +4,21 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{describe_object, image_version, quoted, quoted_list};
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::NodeId;
+use cpcap_edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout};
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::provider::is_built_in;
+
 use super::documents::EditedProfile;
 use super::flavor_values::{FlavorLabeler, LabelSources, WrittenFlavor, list_references};
 use super::images::{DeclaredCapabilities, capability_entries, keep_entries};
 use super::merge_versions::ImageSection;
 use super::steps::describe_lost_comments;
 use super::{MigrationChanges, MigrationFailure};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{describe_object, image_version, quoted, quoted_list};
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeId;
-use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout};
-use crate::gardener::capability::declared_values;
-use crate::gardener::provider::is_built_in;
 
 /// `original` is the profile before the migration.
 pub(super) fn label_flavors(

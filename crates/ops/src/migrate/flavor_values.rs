@@ -3,20 +3,21 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::config::ProviderRules;
+use cpcap_base::model::cloudprofile::{Capabilities, CloudProfile};
+use cpcap_gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
+use cpcap_gardener::hardware::{
+    CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex, Property,
+};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::config::{ProviderFlavor, ProviderImages};
+use cpcap_gardener::provider::is_built_in;
+
 use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
 use super::images::DeclaredCapabilities;
 use super::selection::SelectedCapabilities;
 use super::suggest::VersionMerge;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::config::ProviderRules;
-use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
-use crate::gardener::hardware::{
-    CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex, Property,
-};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::{ProviderFlavor, ProviderImages};
-use crate::gardener::provider::is_built_in;
 
 /// What decides the labels, besides the profile itself.
 #[derive(Clone, Copy)]

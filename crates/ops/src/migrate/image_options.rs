@@ -1,18 +1,19 @@
 //! Parses and validates `--set-image`.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::hardware_words::PROCESSOR;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+use cpcap_gardener::matching::NamePattern;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
 use super::MigrationFailure;
 use super::capability_options::{CapabilitySpec, OptionError, parse_values, require_defined};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::base::hardware_words::PROCESSOR;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::matching::NamePattern;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// Assigns capability values to the flavors of image versions.
 #[derive(Clone, Debug)]
-pub(crate) struct ImageAssignment {
+pub struct ImageAssignment {
     pub capability: String,
     pub values: Vec<String>,
     image: NamePattern,
@@ -33,7 +34,7 @@ pub(super) struct ImageBuild<'b> {
 
 impl ImageAssignment {
     /// Reads `NAME=VALUE,VALUE:IMAGE[:VERSION[:ARCHITECTURE]]`.
-    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+    pub fn parse(text: &str) -> Result<Self, String> {
         Self::parse_parts(text).map_err(|error| error.to_string())
     }
 

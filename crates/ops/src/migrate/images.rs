@@ -2,18 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::model::shared_list::SharedList;
+use cpcap_base::yaml::{NodeId, Tree};
+use cpcap_edit::{Fragment, FragmentEntry, FragmentItem, ItemMerge, SourceLayout};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::Provider;
+use cpcap_gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
+use cpcap_gardener::provider::config::{ArchitectureAt, ProviderVersion, RegionMapping};
+use cpcap_gardener::provider::lookup::EntrySelection;
 use serde_json::json;
-
-use crate::base::model::cloudprofile::Capability;
-use crate::base::model::shared_list::SharedList;
-use crate::base::yaml::{NodeId, Tree};
-use crate::edit::{Fragment, FragmentEntry, FragmentItem, ItemMerge, SourceLayout};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
-use crate::gardener::provider::config::{ArchitectureAt, ProviderVersion, RegionMapping};
-use crate::gardener::provider::lookup::EntrySelection;
 
 pub(super) type DeclaredCapabilities = Vec<(String, Vec<String>)>;
 

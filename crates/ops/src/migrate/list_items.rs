@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::yaml::{self, NodeId, YamlDocument};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::yaml::{self, NodeId, YamlDocument};
 
 /// Returns the range of each item, if `document`, the only one in `text`, is a list with several
 /// profiles, and if each item parses the same when it is the only one.

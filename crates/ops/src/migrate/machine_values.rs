@@ -1,9 +1,10 @@
 //! Decides the capability values of a machine type, from `--set`, the catalog, its name and the suggestions.
 
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::hardware::HardwareIndex;
+
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
-use crate::base::model::cloudprofile::MachineType;
-use crate::gardener::capability::declared_values;
-use crate::gardener::hardware::HardwareIndex;
 
 pub(super) struct ValueSources<'a> {
     pub options: &'a CapabilityOptions,

@@ -1,6 +1,12 @@
 //! Merges variant versions, such as `1.0.0-gen2`, into flavors of one version. Runs after flavors
 //! have been added and labelled.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{NodeId, Tree};
+use cpcap_edit::{Fragment, FragmentItem, ObjectEditor};
 use serde_json::{Value as Json, json};
 
 use super::documents::EditedProfile;
@@ -8,12 +14,6 @@ use super::selection::SelectedCapabilities;
 use super::steps::describe_lost_comments;
 use super::suggest::{CapabilitySuggestion, LIFECYCLE_FIELDS, VersionMerge};
 use super::{MigrationChanges, MigrationFailure};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{NodeId, Tree};
-use crate::edit::{Fragment, FragmentItem, ObjectEditor};
 
 /// Applies the version merges of the selected suggestions.
 pub(super) fn merge_variant_versions(

@@ -27,35 +27,28 @@ mod types;
 mod unsupported;
 mod verification;
 
-pub use documents::FileRevision;
+pub use documents::{FileRevision, MigrationInputs};
 use std::collections::BTreeSet;
 
-pub(crate) use capability_options::{CapabilityAssignment, CapabilitySpec};
-pub(crate) use differences::{ArtifactDifference, DifferenceCause};
-pub(crate) use documents::MigrationInputs;
-pub(crate) use failure::MigrationFailure;
-pub(crate) use image_options::ImageAssignment;
-pub(crate) use pairs::{PairGroup, PairSummary};
-pub(crate) use plan::plan_migration;
-pub use pools::PoolChange;
-pub use pools::PoolImageResult;
-pub(crate) use pools::PoolVerification;
-pub(crate) use pools::VariantSwitch;
-pub(crate) use progress::{
-    CapabilityProgress, ProfileProgress, Remark, ValueReason, review_progress,
-};
-pub(crate) use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
-pub(crate) use types::{MigrationPlan, MigrationRequest, ProfileMigration};
-pub(crate) use unsupported::list_unsupported_profiles;
-pub(crate) use verification::exceeds_apply_limit;
-pub use verification::{MigrationVerification, VerificationRequest, prove};
+pub use capability_options::{CapabilityAssignment, CapabilitySpec};
+pub use differences::{ArtifactDifference, DifferenceCause};
+pub use failure::MigrationFailure;
+pub use image_options::ImageAssignment;
+pub use pairs::{PairGroup, PairSummary};
+pub use plan::plan_migration;
+pub use pools::{PoolChange, PoolImageResult, PoolVerification, VariantSwitch};
+pub use progress::{CapabilityProgress, ProfileProgress, Remark, ValueReason, review_progress};
+pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
+pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
+pub use unsupported::list_unsupported_profiles;
+pub use verification::{MigrationVerification, VerificationRequest, exceeds_apply_limit, prove};
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::messages;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::config::ProviderRules;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::part::Webhook;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::config::ProviderRules;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::provider::part::Webhook;
 
 use capability_options::CapabilityOptions;
 use family::MigrationRole;
@@ -63,7 +56,7 @@ use steps::ProfileMigrator;
 
 /// The steps of a migration, in rollout order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum MigrationStep {
+pub enum MigrationStep {
     /// Adds `spec.machineCapabilities`.
     Vocabulary,
     MachineTypes,
@@ -80,7 +73,7 @@ impl MigrationStep {
 
     /// Its name on the command line and in JSON.
     #[must_use]
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Vocabulary => "vocabulary",
             Self::MachineTypes => "machine-types",
@@ -96,7 +89,7 @@ pub(crate) type MigrationSteps = BTreeSet<MigrationStep>;
 
 /// The result of a migration.
 #[derive(Debug)]
-pub(crate) struct MigrationChanges {
+pub struct MigrationChanges {
     /// The edited file, or `None` if there is nothing to migrate.
     pub text: Option<String>,
     /// The capability definitions that were added.
@@ -114,7 +107,7 @@ pub(crate) struct MigrationChanges {
 }
 
 /// An error message.
-pub(crate) type MigrationErrorMessage = String;
+pub type MigrationErrorMessage = String;
 
 /// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent defines capabilities. `role`
 /// must match the object's kind.

@@ -3,23 +3,24 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
+use cpcap_analysis::messages::image_version;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_base::memo::Memo;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::flavor_map::comparison::{
+    EditTrust, MapComparison, MappedPair, NodeImage, PairEffect, RegionalEffect,
+};
+use cpcap_gardener::flavor_map::{Answer, HardwareConflict};
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
+
 use super::differences::{ArtifactDifference, DifferenceCause};
 use super::image_options::{ImageAssignment, ImageBuild};
 use super::suggest::VersionMerge;
-use crate::analysis::messages::image_version;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::memo::Memo;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::flavor_map::comparison::{
-    EditTrust, MapComparison, MappedPair, NodeImage, PairEffect, RegionalEffect,
-};
-use crate::gardener::flavor_map::{Answer, HardwareConflict};
-use crate::gardener::matching::Matcher;
-use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 
 /// The name of an image and a version.
 type VersionName<'t> = (&'t str, &'t str);
@@ -35,7 +36,7 @@ pub(super) struct PairComparison {
 
 /// What happens to the pairs of a profile. Those of a child have one of its own entries.
 #[derive(Debug, Default)]
-pub(crate) struct PairSummary {
+pub struct PairSummary {
     pub counts: BTreeMap<PairEffect, usize>,
     /// The number of combinations with another image, including the inherited ones.
     pub differences: usize,
@@ -51,7 +52,7 @@ pub(crate) struct PairSummary {
 
 /// The machine types with the same effect in one version.
 #[derive(Debug)]
-pub(crate) struct PairGroup {
+pub struct PairGroup {
     pub effect: PairEffect,
     /// The image and its version before the migration.
     pub version: String,
@@ -205,11 +206,11 @@ pub(super) fn compare_pairs<'t>(
 }
 
 impl PairSummary {
-    pub(crate) fn list_groups(&self, effect: PairEffect) -> impl Iterator<Item = &PairGroup> {
+    pub fn list_groups(&self, effect: PairEffect) -> impl Iterator<Item = &PairGroup> {
         self.groups.iter().filter(move |group| group.effect == effect)
     }
 
-    pub(crate) fn count(&self, effect: PairEffect) -> usize {
+    pub fn count(&self, effect: PairEffect) -> usize {
         self.counts.get(&effect).copied().unwrap_or_default()
     }
 

@@ -2,26 +2,27 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::forms::ShootForm;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::messages::{self, artifacts};
+use cpcap_analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::matching::count_occurrence;
+
 use super::documents::MigrationInputs;
 use super::suggest::CapabilitySuggestion;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
-use crate::analysis::merged::visit_merged;
-use crate::analysis::messages::{self, artifacts};
-use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::config::{Preview, Settings};
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileId, Sources};
-use crate::gardener::capability::declared_values;
-use crate::gardener::matching::count_occurrence;
-use crate::ops::maintain::find_pool_artifact;
+use crate::maintain::find_pool_artifact;
 
 /// The result of comparing all worker pools.
 #[derive(Debug)]
-pub(crate) struct PoolVerification {
+pub struct PoolVerification {
     /// How many Shoots were compared.
     pub shoots: usize,
     /// How many worker pools they have.
@@ -61,7 +62,7 @@ pub struct PoolImageResult {
 impl PoolVerification {
     /// Whether every change repairs a broken pool.
     #[must_use]
-    pub(crate) fn holds(&self) -> bool {
+    pub fn holds(&self) -> bool {
         self.changes.iter().all(PoolChange::fixes)
     }
 }
@@ -94,7 +95,7 @@ impl PoolChange {
 
 /// A pool that gets another image once it changes from a suffixed version to the merged version.
 #[derive(Clone, Debug)]
-pub(crate) struct VariantSwitch {
+pub struct VariantSwitch {
     /// The pool and its Shoot, formatted for messages.
     pub pool: String,
     pub capability: String,

@@ -4,7 +4,7 @@ use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationSteps};
 
 /// A migration stage, which is a valid update of the previous one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MigrationStage {
+pub struct MigrationStage {
     pub step: MigrationStep,
     /// The later steps that must be included for it to pass verification.
     pub brought_forward: Vec<MigrationStep>,

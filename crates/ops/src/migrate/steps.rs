@@ -2,6 +2,22 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::model::cloudprofile::{
+    CapabilityDefinition, CloudProfile, MachineImageVersion, MachineType,
+};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::NodeId;
+use cpcap_edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, find_dropped_comments};
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
+use cpcap_gardener::effective;
+use cpcap_gardener::hardware::HardwareIndex;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::Provider;
+use cpcap_gardener::provider::azure::{ACCELERATED, NETWORKING};
+use cpcap_gardener::provider::config::ArchitectureAt;
 use serde_json::json;
 
 use super::capability_maps::{build_capability_map, build_flavors, update_capabilities};
@@ -11,23 +27,7 @@ use super::images::{
     self, DeclaredCapabilities, FlavorRequirements, LegacyEntryAction, MigratedImage,
 };
 use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationSteps};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::model::cloudprofile::{
-    CapabilityDefinition, CloudProfile, MachineImageVersion, MachineType,
-};
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeId;
-use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, find_dropped_comments};
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
-use crate::gardener::effective;
-use crate::gardener::hardware::HardwareIndex;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
-use crate::gardener::provider::config::ArchitectureAt;
-use crate::ops::migrate::machine_values::ValueSources;
+use crate::migrate::machine_values::ValueSources;
 
 /// The state of one profile's migration.
 pub(super) struct ProfileMigrator<'a> {

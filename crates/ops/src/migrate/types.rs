@@ -1,17 +1,18 @@
 //! The options and results of a migration.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::parents::as_namespaced;
+
 use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
 use super::image_options::ImageAssignment;
 use super::pools::{PoolVerification, VariantSwitch};
 use super::stages::MigrationStage;
 use super::suggest::{CapabilitySuggestion, SuggestionSelection};
 use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationVerification};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::as_namespaced;
 
 /// The user's choices for a migration.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct MigrationRequest<'r> {
+pub struct MigrationRequest<'r> {
     /// Additional capabilities to define.
     pub axes: &'r [CapabilitySpec],
     /// The capability values to assign to machine types.
@@ -65,7 +66,7 @@ impl MigrationRequest<'_> {
 
 /// The result for all input files.
 #[derive(Debug)]
-pub(crate) struct MigrationPlan {
+pub struct MigrationPlan {
     /// The new contents of each input. A file is unchanged if any of its profiles cannot be
     /// migrated.
     pub texts: Vec<String>,
@@ -77,13 +78,13 @@ pub(crate) struct MigrationPlan {
     pub refused: Vec<(usize, MigrationFailure)>,
     /// How a forced migration harms the NamespacedCloudProfiles that are not migrated.
     pub harmed_children: Vec<String>,
-    pub(crate) variant_switches: Vec<VariantSwitch>,
+    pub variant_switches: Vec<VariantSwitch>,
 }
 
 impl MigrationPlan {
     /// Whether all profiles and worker pools pass verification.
     #[must_use]
-    pub(crate) fn holds(&self) -> bool {
+    pub fn holds(&self) -> bool {
         self.profiles.iter().all(ProfileMigration::holds)
             && self.pools.as_ref().is_none_or(PoolVerification::holds)
     }
@@ -91,7 +92,7 @@ impl MigrationPlan {
 
 /// A profile that was migrated.
 #[derive(Debug)]
-pub(crate) struct ProfileMigration {
+pub struct ProfileMigration {
     /// The position of its input.
     pub input: usize,
     /// The position of the input with the parent of a NamespacedCloudProfile.
@@ -115,7 +116,7 @@ pub(crate) struct ProfileMigration {
 impl ProfileMigration {
     /// Whether it passes verification. A stage only has to be valid as an update.
     #[must_use]
-    pub(crate) fn holds(&self) -> bool {
+    pub fn holds(&self) -> bool {
         self.proof.as_ref().is_none_or(|proof| {
             proof.holds_as_update() && (self.stage.is_some() || proof.create.is_empty())
         })

@@ -1,20 +1,21 @@
 //! Finds the profiles that no option can migrate, because their provider has no flavors.
 
-use super::MigrationInputs;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{ObjectSpec, parse_files};
-use crate::analysis::messages::describe_object;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::config::ProviderRules;
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{ObjectSpec, parse_files};
+use cpcap_analysis::messages::describe_object;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::config::ProviderRules;
 
-pub(crate) struct UnsupportedProfile {
+use super::MigrationInputs;
+
+pub struct UnsupportedProfile {
     pub name: String,
     pub title: String,
     pub reason: String,
 }
 
 /// Lists the CloudProfiles to skip. There are none unless another profile remains.
-pub(crate) fn list_unsupported_profiles(
+pub fn list_unsupported_profiles(
     inputs: MigrationInputs<'_>,
     rules: &ProviderRules,
 ) -> Vec<UnsupportedProfile> {

@@ -1,5 +1,19 @@
 //! Verifies that a migrated profile selects the same images, and that the API server accepts it.
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, parse_files};
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Origin, Severity, Subject};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::progress::Step;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{LintOutcome, SearchBudget};
+use cpcap_linter::rules::size::client_side_apply;
+
 use super::differences::ArtifactDifference;
 use super::documents::{FileRevision, index_objects};
 use super::failure::describe_error;
@@ -7,20 +21,7 @@ use super::pairs::{
     InheritedPairs, PairComparison, PairContext, PairSummary, VerificationOptions, compare_pairs,
 };
 use super::suggest::VersionMerge;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::config::{Operation, Settings};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin, Severity, Subject};
-use crate::base::model::object::ObjectKind;
-use crate::base::progress::Step;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::Sources;
-use crate::linter::lint::{LintOutcome, SearchBudget};
-use crate::linter::rules::size::client_side_apply;
-use crate::ops::lint::LintFiles;
+use crate::lint::LintFiles;
 
 /// The result of verifying a migration.
 #[derive(Debug)]
@@ -39,7 +40,7 @@ pub struct MigrationVerification {
     pub advice: Vec<String>,
     /// The bytes of the stored object, before and after.
     pub size: (u64, u64),
-    pub(crate) pairs: PairSummary,
+    pub pairs: PairSummary,
 }
 
 impl MigrationVerification {
@@ -116,7 +117,7 @@ impl VerificationSources {
 }
 
 /// The size limit of client-side apply is no fault of the profile, so it does not fail verification.
-pub(crate) fn exceeds_apply_limit(finding: &Finding) -> bool {
+pub fn exceeds_apply_limit(finding: &Finding) -> bool {
     finding.rule == client_side_apply::RULE.name && finding.severity == Severity::Error
 }
 

@@ -1,17 +1,18 @@
 //! Names the flavor that each worker pool gets in the Shoot's region.
 
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::flavors::{describe_fallback, list_flavor_names, name_selection};
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap, MissingImage};
+use cpcap_gardener::image_selection::Fallback;
+
 use super::{AdmissionResult, ResolvedPool};
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::flavors::{describe_fallback, list_flavor_names, name_selection};
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage};
-use crate::gardener::image_selection::Fallback;
-use crate::ops::maintain::select_pool_image;
+use crate::maintain::select_pool_image;
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct PoolFlavor {
+pub struct PoolFlavor {
     /// `None` if no flavor is selected.
     pub name: Option<String>,
     /// Set if the preferred flavor has no provider image in the region.

@@ -5,30 +5,29 @@ mod flavors;
 mod shoots;
 mod write;
 
-pub use shoots::resolve;
+pub use shoots::{ResolvedFleet, resolve, resolve_fleet, resolve_single_shoot};
 use std::collections::BTreeMap;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::ProfileName;
+use cpcap_analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use cpcap_base::codes;
+use cpcap_base::finding::{ErrorType, Finding};
+use cpcap_base::impl_detach;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::model::time::Time;
+use cpcap_base::yaml::AnnotationStep;
+use cpcap_gardener::capability::{SelectionOutcome, WorkerRequirements};
+use cpcap_gardener::provider::lookup::MissingArtifact;
+use cpcap_gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::ProfileName;
-use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
-use crate::base::finding::{ErrorType, Finding};
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::model::time::Time;
-use crate::base::pool::impl_detach;
-use crate::base::yaml::AnnotationStep;
-use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
-use crate::gardener::provider::lookup::MissingArtifact;
-use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason};
-use crate::ops::maintain::{DocumentLocation, find_pool_reference};
+use crate::maintain::{DocumentLocation, find_pool_reference};
 
-pub(crate) use flavors::PoolFlavor;
-pub use shoots::ResolvedFleet;
-pub(crate) use shoots::{resolve_fleet, resolve_single_shoot};
+pub use flavors::PoolFlavor;
 
 /// A Shoot after defaulting.
 #[derive(Debug)]
@@ -60,7 +59,8 @@ pub struct ResolvedShoot<'v> {
     pub admitted: AdmissionResult,
     /// The admission errors.
     pub refusals: Vec<ShootRejection>,
-    pub(crate) region: &'v str,
+    #[doc(hidden)]
+    pub region: &'v str,
     /// The values that the stored Shoot supplies in place of a default.
     retained: Vec<DefaultedField<'v>>,
     /// Indices into `refusals`, by pool.
@@ -142,6 +142,8 @@ pub enum AdmissionResult {
     /// The result cannot be determined.
     Unknown(UnknownAdmission),
 }
+
+codes!(AdmissionResult { Self::Yes => "yes", Self::No => "no", Self::Unknown(_) => "unknown" });
 
 /// Why the admission result cannot be determined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -281,19 +283,22 @@ impl<'v> ResolvedShoot<'v> {
     /// Returns the flavor that the pool at this index gets in the Shoot's region. It differs from
     /// [`ResolvedPool::flavor`] if the preferred flavor has no artifact there.
     #[must_use]
-    pub(crate) fn used_flavor(&self, pool: usize) -> Option<SelectionOutcome> {
+    #[doc(hidden)]
+    pub fn used_flavor(&self, pool: usize) -> Option<SelectionOutcome> {
         match self.pool_flavor(pool).and_then(|flavor| flavor.fallback) {
             Some(fallback) => Some(SelectionOutcome::One(fallback.used)),
             None => self.pools.get(pool)?.flavor.cloned(),
         }
     }
 
-    pub(crate) fn pool_flavor(&self, pool: usize) -> Option<&PoolFlavor> {
+    #[doc(hidden)]
+    pub fn pool_flavor(&self, pool: usize) -> Option<&PoolFlavor> {
         self.flavors.get(pool)
     }
 
     /// The errors of one pool or, for `None`, those outside any pool.
-    pub(crate) fn rejections(&self, pool: Option<usize>) -> impl Iterator<Item = &ShootRejection> {
+    #[doc(hidden)]
+    pub fn rejections(&self, pool: Option<usize>) -> impl Iterator<Item = &ShootRejection> {
         self.by_pool.get(&pool).into_iter().flatten().filter_map(|index| self.refusals.get(*index))
     }
 }

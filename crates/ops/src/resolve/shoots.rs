@@ -2,66 +2,36 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::analysis::merged::visit_merged;
-use crate::analysis::profile_errors::{ShootQuestion, UnknownAnswer};
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::profile_errors::{ShootQuestion, UnknownAnswer};
+use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, ProfileObjects, SHOOT_RELEVANT_FIELDS,
     first_unreadable_field,
 };
-use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
-use crate::analysis::{Manifests, Snapshot};
-use crate::apply::StoredForms;
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::object::list_item_path;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::base::pool::{Detach as _, Pool, TextPool};
-use crate::base::source::{self, FileId, Sources};
-use crate::base::yaml;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
-use crate::linter::lint::{LintRequest, ValidatedProfiles};
-use crate::ops::maintain::DocumentLocation;
-use crate::ops::resolve::{
+use cpcap_analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_apply::StoredForms;
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::object::list_item_path;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::pool::{Detach as _, Pool, TextPool};
+use cpcap_base::source::{self, FileId, Sources};
+use cpcap_base::yaml;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
+use cpcap_linter::lint::{LintRequest, ValidatedProfiles};
+
+use crate::maintain::DocumentLocation;
+use crate::resolve::{
     AdmissionResult, AppliedDefaults, KUBERNETES, ResolvedPool, ResolvedShoot, ShootRejection,
     UnknownAdmission,
 };
 
 /// Applies defaulting and admission to Shoots. `files` is `[input, context]`. The result borrows
 /// intermediate data, so it is passed to a callback instead of being returned.
-///
-/// ```
-/// use cpcap::config::Settings;
-/// use cpcap::landscape::{InputFile, parse_files};
-/// use cpcap::model::time::Time;
-/// use cpcap::resolve::resolve;
-/// use cpcap::source::{Source, Sources};
-///
-/// let text = "\
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: CloudProfile
-/// metadata: {name: gcp}
-/// spec:
-///   type: gcp
-///   kubernetes: {versions: [{version: 1.34.2}, {version: 1.34.0}]}
-/// ---
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: Shoot
-/// metadata: {name: small, namespace: garden-a}
-/// spec: {cloudProfile: {name: gcp}, kubernetes: {version: \"1.34\"}, provider: {type: gcp}}
-/// ";
-/// let mut sources = Sources::default();
-/// let file = sources.add(Source::new("landscape.yaml", text));
-/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
-/// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-///
-/// resolve(&sources, [&files, &[]], &settings, |resolved| {
-///     assert_eq!(resolved.shoots[0].kubernetes.value, "1.34.2");
-///     assert!(resolved.shoots[0].written().unwrap().contains("1.34.2"));
-/// });
-/// ```
 pub fn resolve<T>(
     sources: &Sources,
     files: [&[ParsedFile<'_>]; 2],
@@ -82,11 +52,12 @@ pub struct ResolvedFleet<'v> {
     /// The reasons why other Shoots could not be resolved.
     pub unanswered: Vec<UnresolvedShoot<'v>>,
     /// The Shoots that depend on an error in their profile.
-    pub(crate) unknown: Vec<UnknownAnswer>,
+    #[doc(hidden)]
+    pub unknown: Vec<UnknownAnswer>,
 }
 
 /// Resolves all Shoots in the input. The result borrows its flavor selections from `flavors`.
-pub(crate) fn resolve_fleet<'v, 'a>(
+pub fn resolve_fleet<'v, 'a>(
     snapshot: &'v Snapshot<'a>,
     validated: &ValidatedProfiles<'a>,
     settings: &Settings,
@@ -212,7 +183,7 @@ fn detach_shoot<'v>(
 
 /// Resolves one Shoot. `files` is `[input, context]`; pass `None` to skip collecting admission
 /// errors.
-pub(crate) fn resolve_single_shoot<'v, T>(
+pub fn resolve_single_shoot<'v, T>(
     item: &'v DecodedObject<'v>,
     effective: &'v EffectiveProfile<'v>,
     sources: &'v Sources,

@@ -2,12 +2,11 @@
 
 use std::fmt;
 
+use cpcap_base::yaml::AnnotationStep;
+use cpcap_gardener::shoot::{DefaultedField, DefaultedValue};
 use serde_json::{Value, json};
 
-use crate::base::yaml::AnnotationStep;
-use crate::edit;
-use crate::gardener::shoot::{DefaultedField, DefaultedValue};
-use crate::ops::resolve::ResolvedShoot;
+use crate::resolve::ResolvedShoot;
 
 /// Why the defaults cannot be written into a manifest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +51,7 @@ impl ResolvedShoot<'_> {
         };
         let fields = self.filled.iter().chain(&self.retained);
         let values: Vec<_> = fields.map(value).collect();
-        let mut text = edit::fill(text, &values).ok_or(WriteDefaultsError::Entangled)?;
+        let mut text = cpcap_edit::fill(text, &values).ok_or(WriteDefaultsError::Entangled)?;
         if !text.ends_with('\n') {
             text.push('\n');
         }

@@ -3,20 +3,21 @@
 use std::cell::OnceCell;
 use std::collections::HashMap;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::profile_errors::{AnswerKind, ShootQuestion, UnknownAnswer};
+use cpcap_analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_analysis::uses::{EntryKey, EntryKind};
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_linter::lint::{ValidatedProfiles, validate_profiles};
+
 use super::usage::EntryUsage;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::profile_errors::{AnswerKind, ShootQuestion, UnknownAnswer};
-use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::config::{Preview, Settings};
-use crate::base::revisions::{Revisions, Side};
-use crate::linter::lint::{ValidatedProfiles, validate_profiles};
 
 /// The Shoots that use the entry, and whose maintenance can be simulated.
-pub(crate) struct AffectedShoots<'s, 'a> {
+pub struct AffectedShoots<'s, 'a> {
     pub(super) snapshots: Revisions<&'s Snapshot<'a>>,
     pub(super) shoots: Vec<AffectedShoot<'a>>,
 }

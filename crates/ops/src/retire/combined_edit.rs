@@ -2,18 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::uses::{EntryKey, EntryKind};
+use cpcap_base::config::Settings;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_edit::{ObjectEditor, find_dropped_comments, finish_all};
+use cpcap_linter::lint::{introduced_errors, lint_as_update};
+
 use super::next_edit::{NextEdit, NextEditKind};
 use super::{EntryRemoval, deprecation, removal};
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::config::Settings;
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::{FileId, Sources};
-use crate::edit::{ObjectEditor, find_dropped_comments, finish_all};
-use crate::linter::lint::{introduced_errors, lint_as_update};
-use crate::ops::editing::EditedFiles;
+use crate::editing::EditedFiles;
 
 /// The edits of entries that are in the same list.
 #[derive(Clone, Copy)]

@@ -1,15 +1,15 @@
 //! Deprecates a version, or marks a machine type as unusable.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::{Classification, classification_rank};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+use cpcap_edit::{Fragment, FragmentEntry, ObjectEditor, block_list};
 use serde_json::json;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::{Classification, classification_rank};
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::edit::{Fragment, FragmentEntry, ObjectEditor, block_list};
-use crate::ops::editing::{find_version, locate_entry};
+use crate::editing::{find_version, locate_entry};
 
 /// Whether a machine type has `usable: false`.
 pub(super) fn is_unusable(spec: &CloudProfile<'_>, name: &str) -> bool {

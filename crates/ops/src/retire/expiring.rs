@@ -1,21 +1,22 @@
 //! Sets an expiration date without computing a full retirement plan.
 
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_analysis::uses::EntryKey;
+use cpcap_base::config::Settings;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::{SECONDS_PER_DAY, Time};
+use cpcap_base::source::Sources;
+use cpcap_edit::ObjectEditor;
+
 use super::{cloud_profile_spec, deprecation};
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::analysis::uses::EntryKey;
-use crate::base::config::Settings;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::{SECONDS_PER_DAY, Time};
-use crate::base::source::Sources;
-use crate::edit::ObjectEditor;
-use crate::ops::editing::{EditedFiles, find_version};
+use crate::editing::{EditedFiles, find_version};
 
 /// The default notice period of 90 days, in seconds.
-pub(crate) const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
+pub const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
 
 /// Rounds a time up to midnight UTC.
 #[must_use]
-pub(crate) fn next_midnight(time: Time) -> Time {
+pub fn next_midnight(time: Time) -> Time {
     let is_later = time.unix().rem_euclid(SECONDS_PER_DAY) > 0;
     let days = time.day() + i64::from(is_later);
     Time::from_unix(days.saturating_mul(SECONDS_PER_DAY))
@@ -24,7 +25,7 @@ pub(crate) fn next_midnight(time: Time) -> Time {
 /// Returns the profile's file with the version deprecated and expiring on `date`. Returns `None` if
 /// it already expires, cannot be edited, or would be rejected.
 #[must_use]
-pub(crate) fn with_expiration_date(
+pub fn with_expiration_date(
     item: &DecodedObject<'_>,
     entry: EntryKey<'_>,
     date: Time,

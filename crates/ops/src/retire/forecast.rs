@@ -1,24 +1,25 @@
 //! Forecasts what maintenance does to the Shoots that use a retired entry.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_analysis::uses::{EntryKey, EntryKind};
+use cpcap_base::config::Preview;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::pool::Detach as _;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::just_after;
+
 use super::{AffectedShoots, Retirement};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::config::Preview;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::pool::Detach as _;
-use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::just_after;
-use crate::ops::maintain::expirations::explain_expirations;
-use crate::ops::maintain::{
+use crate::maintain::expirations::explain_expirations;
+use crate::maintain::{
     FleetSimulator, ForecastOptions, ShootForecast, UnbootableTarget, UpdateOutcome,
     VersionComponent, VersionForecast, WindowForecast,
 };
 
 /// What maintenance does to a Shoot's use of the entry.
-pub(crate) enum ShootOutlook<'f> {
+pub enum ShootOutlook<'f> {
     /// The window, the versions that consecutive windows update to, and the kind of update.
     Updated(&'f WindowForecast<'f>, Vec<&'f str>, UpdateOutcome),
     /// The failing window and the reason.
@@ -28,7 +29,7 @@ pub(crate) enum ShootOutlook<'f> {
 
 impl<'f> ShootOutlook<'f> {
     /// Finds the first window that updates `entry`, which `pools` use, or fails to.
-    pub(crate) fn new(entry: EntryKey<'_>, pools: &[&str], shoot: &'f ShootForecast<'_>) -> Self {
+    pub fn new(entry: EntryKey<'_>, pools: &[&str], shoot: &'f ShootForecast<'_>) -> Self {
         if entry.what == EntryKind::MachineType {
             return Self::Unchanged;
         }
@@ -66,7 +67,7 @@ impl<'f> ShootOutlook<'f> {
 }
 
 /// The maintenance of a Shoot from now until a retired version expires.
-pub(crate) struct UserForecast<'a> {
+pub struct UserForecast<'a> {
     pub item: &'a DecodedObject<'a>,
     /// Whether the control plane uses the entry.
     pub control_plane: bool,
@@ -89,7 +90,7 @@ impl Retirement<'_> {
 }
 
 impl AffectedShoots<'_, '_> {
-    pub(crate) fn forecast(&self, plan: &Retirement<'_>, now: Time) -> Vec<UserForecast<'_>> {
+    pub fn forecast(&self, plan: &Retirement<'_>, now: Time) -> Vec<UserForecast<'_>> {
         let Revisions { old, new } = self.snapshots;
         let forecasts = visit_merged(
             [old, new],

@@ -2,7 +2,7 @@
 //! accepts, and the resulting maintenance updates.
 
 mod affected_shoots;
-pub(crate) mod capability;
+pub mod capability;
 mod combined_edit;
 mod deprecation;
 mod expiring;
@@ -15,27 +15,27 @@ mod stray_names;
 mod upgrade_paths;
 mod usage;
 
-pub use affected_shoots::AffectedShoot;
-pub(crate) use affected_shoots::AffectedShoots;
+pub use affected_shoots::{AffectedShoot, AffectedShoots};
 pub(super) use deprecation::{build_stages, deprecate_version};
-pub(crate) use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
-pub(crate) use forecast::{ShootOutlook, UserForecast};
-pub(crate) use plan::{PlanOutcome, plan_retirements};
+pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
+pub use forecast::{ShootOutlook, UserForecast};
+pub use plan::{PlanOutcome, plan_retirements};
 pub(crate) use removal::EntryRemoval;
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::analysis::projects::Projects;
-use crate::analysis::uses::EntryKey;
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::{FileId, Place, Sources};
-use crate::compare::plan::Comparison;
-pub use crate::ops::editing::EditInputs;
-use crate::ops::maintain::MissingUpgradePath;
+pub use crate::editing::EditInputs;
+use crate::maintain::MissingUpgradePath;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_analysis::projects::Projects;
+use cpcap_analysis::uses::EntryKey;
+use cpcap_base::codes;
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_compare::plan::Comparison;
 
 /// The entry to retire and its notice period.
 #[derive(Clone, Copy, Debug)]
@@ -63,6 +63,13 @@ pub enum RetirementState {
     /// The input contains Shoots, and nothing uses the entry.
     Removable,
 }
+
+codes!(RetirementState {
+    Self::Announce => "announce",
+    Self::Wait(_) => "wait",
+    Self::InUse => "inUse",
+    Self::Removable => "removable",
+});
 
 /// A retirement plan.
 #[derive(Debug)]
@@ -148,9 +155,11 @@ pub struct Retirement<'a> {
     pub breaks_maintenance: bool,
     /// Whether the next edit is not written by default.
     pub needs_force: bool,
-    pub(crate) projects: Projects,
+    #[doc(hidden)]
+    pub projects: Projects,
     /// What the plan cannot say, because it would read an invalid entry of a profile.
-    pub(crate) unknown: Vec<UnknownAnswer>,
+    #[doc(hidden)]
+    pub unknown: Vec<UnknownAnswer>,
 }
 
 impl RetirementState {
@@ -161,67 +170,36 @@ impl RetirementState {
 
 impl Retirement<'_> {
     /// The files that the next edit changes, with their new text.
-    pub(crate) fn edited_texts(&self) -> impl Iterator<Item = (FileId, &str)> {
+    #[doc(hidden)]
+    pub fn edited_texts(&self) -> impl Iterator<Item = (FileId, &str)> {
         let removed = self.removal.iter().flat_map(|removal| removal.texts.iter().flatten());
         let deprecated = self.text.as_deref().map(|text| (self.profile.file, text));
         deprecated.into_iter().chain(removed.map(|(file, text)| (*file, text.as_str())))
     }
 
     /// The errors that the next edit introduces.
-    pub(crate) fn new_errors(&self) -> &[String] {
+    #[doc(hidden)]
+    pub fn new_errors(&self) -> &[String] {
         self.removal.as_ref().map_or(&self.refused, |removal| &removal.refused)
     }
 
     /// Whether the notice period has not ended, or not even begun.
-    pub(crate) fn is_before_expiration(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_before_expiration(&self) -> bool {
         self.state.is_before_expiration()
     }
 
     /// The end of the notice period, unless it has passed.
-    pub(crate) fn notice_end(&self) -> Option<Time> {
+    #[doc(hidden)]
+    pub fn notice_end(&self) -> Option<Time> {
         if self.is_before_expiration() { self.until.or(self.date) } else { self.until }
     }
 }
 
 /// An error message.
-pub(crate) type EditErrorMessage = String;
+pub type EditErrorMessage = String;
 
 /// Plans the retirement of an entry. The plan borrows temporary data, so it is passed to `report`.
-///
-/// ```
-/// use cpcap::config::Settings;
-/// use cpcap::landscape::InputFile;
-/// use cpcap::model::time::Time;
-/// use cpcap::retire::{RetireRequest, RetirementState, EditInputs, retire};
-/// use cpcap::source::{Source, Sources};
-/// use cpcap::uses::{EntryKey, EntryKind};
-///
-/// let text = "\
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: CloudProfile
-/// metadata: {name: gcp}
-/// spec:
-///   type: gcp
-///   kubernetes: {versions: [{version: 1.34.2}, {version: 1.34.0}]}
-/// ---
-/// apiVersion: core.gardener.cloud/v1beta1
-/// kind: Shoot
-/// metadata: {name: small, namespace: garden-a}
-/// spec: {cloudProfile: {name: gcp}, kubernetes: {version: 1.34.0}, provider: {type: gcp}}
-/// ";
-/// let mut sources = Sources::default();
-/// let file = sources.add(Source::new("landscape.yaml", text));
-/// let texts = EditInputs { sources: &sources, inputs: &[InputFile { file, fault: None }], asked: 1 };
-/// let [now, notice] = ["2027-01-31T00:00:00Z", "2027-05-01T00:00:00Z"].map(|at| Time::parse(at).unwrap());
-/// let entry = EntryKey { what: EntryKind::KubernetesVersion, image: "", name: "1.34.0" };
-/// let request = RetireRequest { entry, profile: None, notice, replaces: false };
-///
-/// retire(texts, request, &Settings::at(now), |plan| {
-///     assert_eq!((plan.state, plan.shoots.len()), (RetirementState::Announce, 1));
-///     assert!(plan.text.as_ref().unwrap().contains("expirationDate"));
-/// })
-/// .unwrap();
-/// ```
 ///
 /// # Errors
 /// Fails unless exactly one profile lists the entry.

@@ -1,12 +1,13 @@
 //! Decides which edit the retirement of an entry needs next.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+
 use super::usage::EntryUsage;
 use super::{RetireRequest, RetirementState, deprecation};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::ops::editing::{find_version, locate_entry};
+use crate::editing::{find_version, locate_entry};
 
 /// See the fields of [`super::Retirement`].
 pub(super) struct NextEdit<'a> {

@@ -2,6 +2,24 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::binding_successors::link_binding_successors;
+use cpcap_analysis::landscape::forms::ShootForm;
+use cpcap_analysis::landscape::{DecodedObject, parse_files};
+use cpcap_analysis::projects::Projects;
+use cpcap_analysis::resolution::references::shoots_near;
+use cpcap_analysis::uses::{EntryKey, EntryKind, sibling_versions};
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_compare::verdict::{Assessment, LandscapePolicy};
+use cpcap_gardener::maintenance::Maintenance;
+use cpcap_gardener::matching::Matcher;
+
 use super::affected_shoots::ProfileValidation;
 use super::combined_edit::CombinedEdit;
 use super::next_edit::NextEdit;
@@ -9,31 +27,14 @@ use super::selection::{find_parent, require_unambiguous, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementState, deprecation};
-use crate::analysis::binding_successors::link_binding_successors;
-use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{DecodedObject, parse_files};
-use crate::analysis::projects::Projects;
-use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::{Preview, Settings};
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::compare::verdict::{Assessment, LandscapePolicy};
-use crate::gardener::maintenance::Maintenance;
-use crate::gardener::matching::Matcher;
-use crate::ops::editing::{
+use crate::editing::{
     AssessmentStorage, EditError, find_broken_maintenance, find_rejections, find_version,
 };
-use crate::ops::maintain::{self, MissingUpgradePath};
+use crate::maintain::{self, MissingUpgradePath};
 
 /// Whether [`plan_retirements`] has reported the plans.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum PlanOutcome {
+pub enum PlanOutcome {
     Reported,
     /// The edit of several entries has a problem. Planning them one by one shows which has caused it.
     PlanSeparately {
@@ -47,7 +48,7 @@ type ReportPlan<'r> =
 
 /// Like [`super::retire`], for entries of one list. Their edits are validated and compared as one.
 /// Without `allow_removal`, an unused entry is deprecated instead.
-pub(crate) fn plan_retirements(
+pub fn plan_retirements(
     inputs: EditInputs<'_>,
     requests: &[RetireRequest<'_>],
     (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),

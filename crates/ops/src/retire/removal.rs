@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::image_locations::find_version_lists;
-use crate::analysis::uses::{EntryKey, EntryKind};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::source::FileId;
-use crate::edit::ObjectEditor;
-use crate::gardener::provider::Provider;
-use crate::ops::editing::locate_entry;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::image_locations::find_version_lists;
+use cpcap_analysis::uses::{EntryKey, EntryKind};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::FileId;
+use cpcap_edit::ObjectEditor;
+use cpcap_gardener::provider::Provider;
+
+use crate::editing::locate_entry;
 
 /// The removal of an entry from objects.
 #[derive(Debug)]

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use super::{EditInputs, RetireRequest, cloud_profile_spec};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::analysis::uses::{
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::{
     EntryKey, EntryKind, EntryPresence, ProfileUses, entry_title, may_list,
 };
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::time::Time;
-use crate::ops::editing::{EditError, require_editable};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::time::Time;
+
+use super::{EditInputs, RetireRequest, cloud_profile_spec};
+use crate::editing::{EditError, require_editable};
 
 const MAX_LISTED: usize = 8;
 

@@ -2,10 +2,10 @@
 //!
 //! Once the typo is corrected, the Shoot may use the entry, so its removal is not known to be safe.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::shape::ShapeKind;
-use crate::base::yaml::NodeId;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_base::yaml::NodeId;
 
 /// Returns an unknown field, or a repeated key, whose dropped value has the string `name`.
 pub(super) fn find_stray_name(shoot: &DecodedObject<'_>, name: &str) -> Option<FieldPath> {

@@ -3,15 +3,16 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::prepared::PreparedProfile;
+use cpcap_analysis::uses::{EntryKind, ProfileUses};
+use cpcap_base::config::Preview;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::maintenance::{Cluster, TargetRemoval};
+
 use super::next_edit::NextEdit;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::analysis::uses::{EntryKind, ProfileUses};
-use crate::base::config::Preview;
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, TargetRemoval};
 
 /// Returns the Shoots of `profile` that maintenance can upgrade only as long as the versions that
 /// `edits` can remove are listed.

@@ -1,11 +1,12 @@
 //! Collects the objects that use an entry, or might.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::fleet::describe_partial_fleet;
+use cpcap_analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind};
+use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_base::model::path::FieldPath;
+
 use super::stray_names::find_stray_name;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind};
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::model::path::FieldPath;
 
 /// See the fields of [`super::Retirement`].
 #[derive(Default)]

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::{Region, Zone};
-use crate::base::model::shared_list::SharedList;
-use crate::gardener::matching::{Matcher, count_occurrence};
-use crate::ops::table::filter::is_usable;
-use crate::ops::table::grouping::{Interner, merge_equal};
-use crate::ops::table::kubernetes_versions::list_kubernetes_versions;
-use crate::ops::table::{
+use cpcap_base::model::cloudprofile::{Region, Zone};
+use cpcap_base::model::shared_list::SharedList;
+use cpcap_gardener::matching::{Matcher, count_occurrence};
+
+use crate::table::filter::is_usable;
+use crate::table::grouping::{Interner, merge_equal};
+use crate::table::kubernetes_versions::list_kubernetes_versions;
+use crate::table::{
     CellValue, EmptyTable, MachineTypeDetails, ProfileTable, TableColumn, TableFilters, TableKind,
     TableOptions, TableRow, empty_table, merge_rows,
 };

@@ -2,15 +2,16 @@
 
 use std::borrow::Cow;
 
-use crate::analysis::messages::artifacts;
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
-use crate::gardener::matching::{Matcher, NamePattern, regions_without_machine_type};
-use crate::gardener::provider::lookup::Catalog;
-use crate::ops::table::cells::CellBuilder;
-use crate::ops::table::{
+use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
+use cpcap_gardener::matching::{Matcher, NamePattern, regions_without_machine_type};
+use cpcap_gardener::provider::lookup::Catalog;
+
+use crate::table::cells::CellBuilder;
+use crate::table::{
     EmptyTable, ProfileTable, TableError, TableFailure, TableFilters, TableKind, TableOptions,
     TableRegion, TableStyle, TableSubject, availability, compatibility, filter, hardware, images,
     regions, summary,
@@ -18,7 +19,7 @@ use crate::ops::table::{
 
 /// Everything that determines a table, apart from the profile.
 #[derive(Clone, Copy)]
-pub(crate) struct TableRequest<'r, 't> {
+pub struct TableRequest<'r, 't> {
     pub subject: TableSubject<'t>,
     pub filters: &'r TableFilters,
     pub options: TableOptions,
@@ -29,7 +30,7 @@ pub(crate) struct TableRequest<'r, 't> {
 impl<'r, 't> TableRequest<'r, 't> {
     /// Builds the tables for the regions that match a pattern, or for all if there is none. With
     /// patterns, each region gets its own compatibility table.
-    pub(crate) fn build_all(
+    pub fn build_all(
         self,
         profile: &EffectiveProfile<'t>,
         patterns: &[NamePattern],
@@ -61,7 +62,7 @@ impl<'r, 't> TableRequest<'r, 't> {
     }
 
     /// Builds one table for all regions of `core`.
-    pub(crate) fn build_one(
+    pub fn build_one(
         self,
         profile: &EffectiveProfile<'t>,
         core: &CloudProfile<'t>,

@@ -1,15 +1,16 @@
 //! Computes the cell for a machine type and an image version, in the regions of a table.
 
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage, RegionalResult};
-use crate::gardener::matching::{
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap, MissingImage, RegionalResult};
+use cpcap_gardener::matching::{
     IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility,
 };
-use crate::ops::table::{CellValue, TableStyle};
+
+use crate::table::{CellValue, TableStyle};
 
 /// Explains a [`CellValue`] in the terms of the profile.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct CellDetails<'t> {
+pub struct CellDetails<'t> {
     pub label: CellLabel,
     /// The answer, unless the pair simply runs.
     pub reason: Option<Answer<'t>>,
@@ -18,7 +19,7 @@ pub(crate) struct CellDetails<'t> {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum CellLabel {
+pub enum CellLabel {
     #[default]
     None,
     /// The name of the selected flavor, or of those that tie.
@@ -29,7 +30,7 @@ pub(crate) enum CellLabel {
 
 /// Regions that have no provider image for the selected flavor.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct RegionalException<'t> {
+pub struct RegionalException<'t> {
     pub regions: Vec<&'t str>,
     /// The flavor that is used instead, if there is one.
     pub fallback: Option<String>,

@@ -3,15 +3,16 @@
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
-use crate::base::grouping::group_by_key;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sort::StableSort as _;
-use crate::gardener::matching::{DefaultImageVersion, ImageRequest, Matcher, default_image};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::ops::table::cells::CellBuilder;
-use crate::ops::table::ranks::{find_range, rank_versions};
-use crate::ops::table::summary::number_cells;
-use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableStyle, VersionHeading};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::matching::{DefaultImageVersion, ImageRequest, Matcher, default_image};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
+use crate::table::cells::CellBuilder;
+use crate::table::ranks::{find_range, rank_versions};
+use crate::table::summary::number_cells;
+use crate::table::{ProfileTable, TableColumn, TableKind, TableStyle, VersionHeading};
 
 /// With more columns than this, versions of different classifications share one.
 const MAX_DETAILED_COLUMNS: usize = 5;

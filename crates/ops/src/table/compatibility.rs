@@ -1,11 +1,12 @@
 //! The compatibility matrix: machine types by image versions, or by the flavors of image versions.
 
-use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
-use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
-use crate::ops::table::cells::CellBuilder;
-use crate::ops::table::grouping::{Interner, merge_equal};
-use crate::ops::table::ranks::{find_range, rank_versions};
-use crate::ops::table::{
+use cpcap_gardener::flavor_map::kubelets::list_kubelet_restrictions;
+use cpcap_gardener::matching::{IndexedMachineType, Matcher, VersionClass};
+
+use crate::table::cells::CellBuilder;
+use crate::table::grouping::{Interner, merge_equal};
+use crate::table::ranks::{find_range, rank_versions};
+use crate::table::{
     EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions, TableRow,
     TableStyle, columns, empty_table, list_capabilities,
 };

@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use crate::base::grouping::group_by_key;
-use crate::base::sort::StableSort as _;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
 
 const MAX_FAMILIES: usize = 3;
 

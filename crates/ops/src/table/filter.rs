@@ -3,16 +3,17 @@
 use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
-use crate::analysis::messages::{join_truncated, join_with_and};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::spelling::near;
-use crate::base::model::time::Time;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::matching::{
+use cpcap_analysis::messages::{join_truncated, join_with_and};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::spelling::near;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::matching::{
     IndexedImageVersion, IndexedMachineType, Matcher, NamePattern, VersionPattern,
 };
-use crate::ops::table::TableKind;
+
+use crate::table::TableKind;
 
 /// The number of names that an error lists when it has no suggestion.
 const NAMES: usize = 5;
@@ -21,7 +22,7 @@ const MAX_CANDIDATES: usize = 2000;
 
 /// The table filters. An empty list matches everything.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct TableFilters {
+pub struct TableFilters {
     pub machine_types: Vec<NamePattern>,
     pub images: Vec<NamePattern>,
     /// Image versions or version prefixes.
@@ -35,7 +36,7 @@ pub(crate) struct TableFilters {
 
 /// The table would have no rows or no columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct EmptyTable {
+pub struct EmptyTable {
     /// The kind of entry that is missing, such as `machine type`.
     pub what: &'static str,
     /// The flags that excluded all entries. Empty if the profile has none.
@@ -61,7 +62,7 @@ impl fmt::Display for EmptyTable {
 impl TableFilters {
     /// Returns the first flag that does not apply to this kind of table, with the reason.
     #[must_use]
-    pub(crate) fn out_of_place(&self, kind: TableKind) -> Option<(&'static str, &'static str)> {
+    pub fn out_of_place(&self, kind: TableKind) -> Option<(&'static str, &'static str)> {
         let (unsupported, reason): (&[&str], _) = match kind {
             TableKind::Versions | TableKind::Flavors => return None,
             TableKind::Images => (
@@ -221,7 +222,7 @@ fn has_architecture(
 }
 
 /// The names in a profile that a filter can match.
-pub(crate) struct FilterableNames<'t> {
+pub struct FilterableNames<'t> {
     machine_types: Vec<&'t str>,
     /// Each with its versions.
     images: Vec<(&'t str, Vec<&'t str>)>,
@@ -229,7 +230,7 @@ pub(crate) struct FilterableNames<'t> {
 }
 
 impl<'t> FilterableNames<'t> {
-    pub(crate) fn new(profile: &CloudProfile<'t>) -> Self {
+    pub fn new(profile: &CloudProfile<'t>) -> Self {
         let images = profile.machine_images.iter().map(|image| {
             (*image.name, image.versions.iter().map(|version| *version.version()).collect())
         });
@@ -242,7 +243,7 @@ impl<'t> FilterableNames<'t> {
 }
 
 /// Returns an error message, with suggestions, for each pattern that matches nothing in any profile.
-pub(crate) fn describe_unmatched_filters(
+pub fn describe_unmatched_filters(
     filters: &TableFilters,
     profiles: &[FilterableNames<'_>],
 ) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Merges the rows and columns of a table that have the same content.
 
-use crate::base::sort::StableSort as _;
+use cpcap_base::sort::StableSort as _;
 use std::collections::BTreeMap;
 
 /// Merges each item into the first one with the same key, unless `expand` is set.

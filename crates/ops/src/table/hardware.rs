@@ -3,13 +3,14 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
 
+use cpcap_analysis::messages::answers::describe_limit;
+use cpcap_gardener::capability::{ARCHITECTURE, traits};
+use cpcap_gardener::flavor_map::{Answer, HardwareConflict};
+use cpcap_gardener::hardware::Property;
+use cpcap_gardener::matching::{Matcher, NameFormatter};
+
 use super::families::list_families;
 use super::{ProfileTable, TableRow};
-use crate::analysis::messages::answers::describe_limit;
-use crate::gardener::capability::{ARCHITECTURE, traits};
-use crate::gardener::flavor_map::{Answer, HardwareConflict};
-use crate::gardener::hardware::Property;
-use crate::gardener::matching::{Matcher, NameFormatter};
 
 /// A row is labelled by its names if it has at most this many, or this many patterns.
 const MAX_NAMES: usize = 6;
@@ -17,7 +18,7 @@ const MAX_PATTERNS: usize = 2;
 
 /// What a row stands for.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowHardware {
+pub struct RowHardware {
     /// The capability values that set it apart, such as `amd64 gen2 only`.
     pub label: String,
     /// Its largest families, each with the number of its types in this row.

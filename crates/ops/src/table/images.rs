@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
-use crate::gardener::matching::{
+use cpcap_gardener::flavor_map::kubelets::list_kubelet_restrictions;
+use cpcap_gardener::matching::{
     self, ImageRequest, IndexedImageVersion, IndexedMachineType, count_occurrence, default_image,
 };
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::ops::table::cells::{Cell, CellBuilder, CellDetails};
-use crate::ops::table::compatibility::machine_rows;
-use crate::ops::table::filter::matches_any;
-use crate::ops::table::{
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
+use crate::table::cells::{Cell, CellBuilder, CellDetails};
+use crate::table::compatibility::machine_rows;
+use crate::table::filter::matches_any;
+use crate::table::{
     CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, empty_table,
 };
 

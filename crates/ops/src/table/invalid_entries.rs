@@ -3,15 +3,16 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use cpcap_analysis::profile_errors::{AnswerKind, ErrorScope, ProfileErrors, UnknownAnswer};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_gardener::matching::count_occurrence;
+
 use super::filter::matches_any;
 use super::summary::find_usual_flavor;
 use super::{
     CellDetails, CellLabel, CellValue, ProfileTable, TableColumn, TableError, TableFailure,
     TableKind, TableRequest, TableRow, TableStyle, VersionHeading,
 };
-use crate::analysis::profile_errors::{AnswerKind, ErrorScope, ProfileErrors, UnknownAnswer};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::matching::count_occurrence;
 
 impl<'t> TableRequest<'_, 't> {
     /// Returns the valid entries of `core`, and the others that the table would show.

@@ -2,17 +2,16 @@
 
 use std::cmp::Reverse;
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-
 /// A Kubernetes version. It applies to all regions.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct KubernetesVersionDetails<'t> {
+pub struct KubernetesVersionDetails<'t> {
     /// The version.
     pub version: &'t str,
     /// Its current classification.

@@ -1,17 +1,17 @@
 //! Describes the size of machine types, and the zones that lack them.
 
+use cpcap_base::model::cloudprofile::{Region, Zone};
+use cpcap_base::model::quantity::Quantity;
+use cpcap_gardener::matching::IndexedMachineType;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::cloudprofile::{Region, Zone};
-use crate::base::model::quantity::Quantity;
-use crate::gardener::matching::IndexedMachineType;
-use crate::ops::table::filter::is_usable;
+use crate::table::filter::is_usable;
 
 /// A machine type, with its size and the zones that lack it.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MachineTypeDetails<'t> {
+pub struct MachineTypeDetails<'t> {
     /// Its name.
     pub name: &'t str,
     /// The one-based occurrence of the name, which distinguishes duplicates.
@@ -32,7 +32,7 @@ pub(crate) struct MachineTypeDetails<'t> {
 /// The zones of a region that lack a machine type.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct UnavailableZones<'t> {
+pub struct UnavailableZones<'t> {
     /// The region.
     pub region: &'t str,
     /// The zones.
@@ -42,7 +42,7 @@ pub(crate) struct UnavailableZones<'t> {
 }
 
 impl<'t> MachineTypeDetails<'t> {
-    pub(crate) fn new(indexed: &IndexedMachineType<'_, 't>, regions: &[&Region<'t>]) -> Self {
+    pub fn new(indexed: &IndexedMachineType<'_, 't>, regions: &[&Region<'t>]) -> Self {
         let machine = indexed.machine_type;
         let name = *machine.name;
         let lacks_type = |zone: &&Zone<'t>| {
@@ -70,7 +70,7 @@ impl<'t> MachineTypeDetails<'t> {
     }
 
     /// The CPUs, the memory and the GPUs.
-    pub(crate) fn sizes(&self) -> [Option<&str>; 3] {
+    pub fn sizes(&self) -> [Option<&str>; 3] {
         [&self.cpu, &self.memory, &self.gpu].map(Option::as_deref)
     }
 }

@@ -23,25 +23,25 @@ mod summary;
 use std::collections::BTreeSet;
 use std::fmt;
 
-use crate::analysis::messages::list_capabilities;
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::analysis::resolution::effective_profile::ProfileName;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::time::Time;
-use crate::gardener::flavor_map::kubelets::KubeletRestriction;
-use crate::gardener::matching::Matcher;
+use cpcap_analysis::messages::list_capabilities;
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_analysis::resolution::effective_profile::ProfileName;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::flavor_map::kubelets::KubeletRestriction;
+use cpcap_gardener::matching::Matcher;
 
-pub(crate) use build::TableRequest;
-pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
-pub(crate) use filter::{EmptyTable, TableFilters};
-pub(crate) use filter::{FilterableNames, describe_unmatched_filters};
-pub(crate) use hardware::RowHardware;
-pub(crate) use kubernetes_versions::KubernetesVersionDetails;
-pub(crate) use machine_types::MachineTypeDetails;
-pub(crate) use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact};
+pub use build::TableRequest;
+pub use cells::{CellDetails, CellLabel, RegionalException};
+pub(crate) use filter::EmptyTable;
+pub use filter::{FilterableNames, TableFilters, describe_unmatched_filters};
+pub use hardware::RowHardware;
+pub use kubernetes_versions::KubernetesVersionDetails;
+pub use machine_types::MachineTypeDetails;
+pub use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TableKind {
+pub enum TableKind {
     /// Machine types by image versions.
     Versions,
     /// Machine types by flavors of image versions.
@@ -56,14 +56,14 @@ pub(crate) enum TableKind {
 
 impl TableKind {
     /// Whether the table compares machine types with images.
-    pub(crate) fn is_compatibility(self) -> bool {
+    pub fn is_compatibility(self) -> bool {
         matches!(self, Self::Versions | Self::Flavors | Self::Images)
     }
 }
 
 /// Whether a table is built for programs or for people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TableStyle {
+pub enum TableStyle {
     /// One row per set of capabilities, and flavors by index.
     Data,
     /// Names the flavors, marks regional gaps, and merges whatever has the same cells.
@@ -74,7 +74,7 @@ pub(crate) enum TableStyle {
 
 /// The region that a compatibility table is limited to.
 #[derive(Clone, Debug)]
-pub(crate) struct TableRegion<'t> {
+pub struct TableRegion<'t> {
     pub name: &'t str,
     /// The machine types that are left out, because no zone offers them.
     pub unavailable_types: Vec<&'t str>,
@@ -84,7 +84,7 @@ pub(crate) struct TableRegion<'t> {
 
 /// The options for building a table.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TableOptions {
+pub struct TableOptions {
     pub kind: TableKind,
     /// Do not merge identical rows or columns.
     pub expand: bool,
@@ -93,7 +93,7 @@ pub(crate) struct TableOptions {
 
 /// The reason why a table cannot be built.
 #[derive(Debug)]
-pub(crate) enum TableError {
+pub enum TableError {
     Empty(EmptyTable),
     /// The provider is not supported, or its configuration cannot be decoded.
     UnknownArtifacts(String),
@@ -102,7 +102,7 @@ pub(crate) enum TableError {
 
 /// Why a command has no table to show.
 #[derive(Debug)]
-pub(crate) enum TableFailure {
+pub enum TableFailure {
     Unavailable(TableError),
     /// Nothing is left without the invalid entries.
     Unknown(Vec<UnknownAnswer>),
@@ -124,7 +124,7 @@ impl std::error::Error for TableError {}
 
 /// Identifies the profile that a table describes.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TableSubject<'t> {
+pub struct TableSubject<'t> {
     pub file: &'t str,
     /// The zero-based index of the YAML document in the file.
     pub document: usize,
@@ -133,7 +133,7 @@ pub(crate) struct TableSubject<'t> {
 
 /// A table, independent of its output format.
 #[derive(Clone, Debug)]
-pub(crate) struct ProfileTable<'t> {
+pub struct ProfileTable<'t> {
     pub subject: TableSubject<'t>,
     pub kind: TableKind,
     /// The reference time for classifications.
@@ -145,23 +145,23 @@ pub(crate) struct ProfileTable<'t> {
     /// The distinct flavors of the columns. Used only by [`TableKind::Flavors`].
     pub flavors: Vec<FlavorText<'t>>,
     /// The machine types in profile order. Used only by [`TableKind::MachineTypes`].
-    pub(crate) machine_types: Vec<MachineTypeDetails<'t>>,
+    pub machine_types: Vec<MachineTypeDetails<'t>>,
     /// Used only by [`TableKind::MachineTypes`].
-    pub(crate) kubernetes_versions: Vec<KubernetesVersionDetails<'t>>,
+    pub kubernetes_versions: Vec<KubernetesVersionDetails<'t>>,
     /// Used only by compatibility tables.
-    pub(crate) kubelet_restrictions: Vec<KubeletRestriction<'t>>,
+    pub kubelet_restrictions: Vec<KubeletRestriction<'t>>,
     /// The cells, indexed by row key and column key.
-    pub(crate) cells: Vec<CellValue<'t>>,
+    pub cells: Vec<CellValue<'t>>,
     /// Parallel to `cells` in a compatibility table, and otherwise empty.
-    pub(crate) details: Vec<CellDetails<'t>>,
+    pub details: Vec<CellDetails<'t>>,
     /// The number of image versions, if the rows or columns show any.
-    pub(crate) version_count: usize,
-    pub(crate) region: Option<TableRegion<'t>>,
-    pub(crate) is_expanded: bool,
+    pub version_count: usize,
+    pub region: Option<TableRegion<'t>>,
+    pub is_expanded: bool,
     /// The invalid entries. Only a compatibility table for people has rows and columns for them.
-    pub(crate) unknown: Vec<UnknownAnswer>,
+    pub unknown: Vec<UnknownAnswer>,
     /// For a page, the same table as the JSON output has it.
-    pub(crate) data: Option<Box<Self>>,
+    pub data: Option<Box<Self>>,
     /// The number of column keys.
     column_keys: usize,
 }
@@ -169,7 +169,7 @@ pub(crate) struct ProfileTable<'t> {
 /// Machine types with the same capabilities, types with the same availability, or versions of an
 /// image with artifacts in the same regions.
 #[derive(Clone, Debug)]
-pub(crate) struct TableRow<'t> {
+pub struct TableRow<'t> {
     /// Their names, in the order of the profile.
     pub names: Vec<&'t str>,
     /// The one-based occurrence of each name, which distinguishes duplicates.
@@ -181,22 +181,22 @@ pub(crate) struct TableRow<'t> {
     /// The image and flavor. Used only by [`TableKind::Regions`], where the names are versions.
     pub listed: Option<Box<RegionRowDetails<'t>>>,
     /// In a summary, the flavor that the row gets in most versions, or the one that it lists.
-    pub(crate) flavor: Option<String>,
+    pub flavor: Option<String>,
     /// In a summary, the names with whole families replaced by a pattern.
-    pub(crate) patterns: Vec<String>,
+    pub patterns: Vec<String>,
     /// Whether the row's versions have different classifications.
-    pub(crate) is_mixed: bool,
+    pub is_mixed: bool,
     /// Whether its machine types are invalid.
-    pub(crate) is_unknown: bool,
+    pub is_unknown: bool,
     /// Set in a summary whose rows have too many names to be identified by them.
-    pub(crate) hardware: Option<RowHardware>,
+    pub hardware: Option<RowHardware>,
     key: usize,
 }
 
 /// Versions of an image with the same flavors and classification, an image, zones of a region with
 /// the same types, or regions with the same artifacts.
 #[derive(Clone, Debug)]
-pub(crate) struct TableColumn<'t> {
+pub struct TableColumn<'t> {
     /// The image or region name. Empty for [`TableKind::Regions`].
     pub group: &'t str,
     /// The versions, zones or regions in profile order. Empty for an image column, a region without
@@ -213,13 +213,13 @@ pub(crate) struct TableColumn<'t> {
     pub classification: Option<CurrentClassification<'t>>,
     /// The flavor's index in the version, and its index in [`ProfileTable::flavors`].
     pub flavor: Option<(usize, usize)>,
-    pub(crate) heading: VersionHeading,
+    pub heading: VersionHeading,
     key: usize,
 }
 
 /// How a column's heading stands for its versions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum VersionHeading {
+pub enum VersionHeading {
     /// The heading names all of them. They have the same classification.
     All,
     /// They are invalid.
@@ -242,11 +242,11 @@ pub(crate) enum VersionHeading {
 }
 
 /// The flavor's capabilities as written. An omitted capability supports all values.
-pub(crate) type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
+pub type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
 
 /// The value of a cell. Flavors are indexes into `capabilityFlavors`.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum CellValue<'t> {
+pub enum CellValue<'t> {
     Unfit,
     /// The version is compatible and has no flavors.
     Fits,
@@ -280,17 +280,17 @@ pub(crate) enum CellValue<'t> {
 
 impl<'t> ProfileTable<'t> {
     #[must_use]
-    pub(crate) fn mark(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> &CellValue<'t> {
+    pub fn mark(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> &CellValue<'t> {
         &self.cells[self.cell_index(row, column)]
     }
 
     /// Returns a cell's index in `cells`. Equivalent cells share an index.
-    pub(crate) fn cell_index(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> usize {
+    pub fn cell_index(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> usize {
         row.key * self.column_keys + column.key
     }
 
     /// Returns the distinct indices of the visible cells.
-    pub(crate) fn visible_cells(&self) -> impl Iterator<Item = usize> {
+    pub fn visible_cells(&self) -> impl Iterator<Item = usize> {
         let mut used = vec![false; self.cells.len()];
         for key in BTreeSet::from_iter(self.rows.iter().map(|row| row.key)) {
             for column in &self.columns {
@@ -338,7 +338,7 @@ fn merge_rows<'t>(unmerged: impl Iterator<Item = TableRow<'t>>, expand: bool) ->
 
 impl<'t> TableColumn<'t> {
     /// Whether the names are versions, rather than zones or regions.
-    pub(crate) fn has_versions(&self) -> bool {
+    pub fn has_versions(&self) -> bool {
         self.classification.is_some() || self.heading != VersionHeading::All
     }
 
@@ -390,7 +390,7 @@ impl<'t> TableRow<'t> {
     }
 
     /// Returns whether this row shows another flavor of the previous row's versions.
-    pub(crate) fn continues(&self, before: &Self) -> bool {
+    pub fn continues(&self, before: &Self) -> bool {
         match (&self.listed, &before.listed) {
             (Some(listed), Some(other)) => {
                 listed.image == other.image && self.names == before.names && self.nth == before.nth

@@ -1,16 +1,17 @@
 //! Applies the filters of a table to a NamespacedCloudProfile that is shown as a difference from its parent.
 
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::flavor_map::FlavorMap;
+use cpcap_gardener::matching::{Matcher, NamePattern};
+
 use super::filter::matches_any;
 use super::{TableFilters, TableKind, TableOptions};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::time::Time;
-use crate::gardener::flavor_map::FlavorMap;
-use crate::gardener::matching::{Matcher, NamePattern};
-use crate::ops::projects::{ProjectSummary, RequestedEntries, ShownParent, summarize_project};
+use crate::projects::{ProjectSummary, RequestedEntries, ShownParent, summarize_project};
 
 impl TableFilters {
     /// Whether a profile has a region, a row and a column that pass.
-    pub(crate) fn selects_pairs(
+    pub fn selects_pairs(
         &self,
         matcher: &Matcher<'_, '_>,
         regions: &[NamePattern],
@@ -23,7 +24,7 @@ impl TableFilters {
     }
 
     /// Returns `None` if no row or no column passes, or if the project needs a table of its own.
-    pub(crate) fn summarize_project(
+    pub fn summarize_project(
         &self,
         shown: &ShownParent<'_>,
         child: &EffectiveProfile<'_>,

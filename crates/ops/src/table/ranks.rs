@@ -1,7 +1,7 @@
 //! Orders the versions of an image, so that consecutive ones can be shown as a range.
 
-use crate::base::model::version::Version;
-use crate::gardener::matching::Matcher;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::matching::Matcher;
 
 /// Returns each version's sort position within its image, or `None` if the image has an invalid
 /// version.

@@ -3,23 +3,24 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::messages::codes::codes;
-use crate::base::grouping::group_by_key;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::sort::StableSort as _;
-use crate::gardener::matching::{IndexedImageVersion, Matcher, count_occurrence};
-use crate::gardener::provider::listing::FlavorListing;
-use crate::gardener::provider::lookup::{Artifact, Catalog};
-use crate::ops::table::grouping::{Interner, merge_equal};
-use crate::ops::table::ranks::{find_range, rank_versions};
-use crate::ops::table::{
+use cpcap_base::codes;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::matching::{IndexedImageVersion, Matcher, count_occurrence};
+use cpcap_gardener::provider::listing::FlavorListing;
+use cpcap_gardener::provider::lookup::{Artifact, Catalog};
+
+use crate::table::grouping::{Interner, merge_equal};
+use crate::table::ranks::{find_range, rank_versions};
+use crate::table::{
     CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
     TableRow, TableStyle, TableSubject, empty_table, list_capabilities,
 };
 
 /// The image, flavor and artifacts of a row in a region table.
 #[derive(Clone, Debug)]
-pub(crate) struct RegionRowDetails<'t> {
+pub struct RegionRowDetails<'t> {
     pub image: &'t str,
     /// The indexes of the lowest and highest version, if the versions are consecutive.
     pub range: Option<(usize, usize)>,
@@ -35,7 +36,7 @@ pub(crate) struct RegionRowDetails<'t> {
 
 /// The provider image of a version in a group of regions.
 #[derive(Clone, Debug)]
-pub(crate) struct RegionalArtifact<'t> {
+pub struct RegionalArtifact<'t> {
     pub version: &'t str,
     /// The regions. Empty for providers with global images.
     pub regions: Vec<&'t str>,
@@ -49,7 +50,7 @@ pub(crate) struct RegionalArtifact<'t> {
 pub(crate) type ArtifactFields<'t> = Vec<(&'static str, &'t str)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ArtifactAvailability {
+pub enum ArtifactAvailability {
     None,
     /// The region has its own image, or the provider's images are global.
     Artifact,

@@ -3,11 +3,12 @@
 use std::collections::HashMap;
 use std::mem::discriminant;
 
-use crate::analysis::messages::machine_types::MachineTypePatterns;
-use crate::base::grouping::group_by_key;
-use crate::gardener::matching::Matcher;
-use crate::ops::table::grouping::merge_equal;
-use crate::ops::table::{CellLabel, CellValue, ProfileTable, TableRow};
+use cpcap_analysis::messages::machine_types::MachineTypePatterns;
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::matching::Matcher;
+
+use crate::table::grouping::merge_equal;
+use crate::table::{CellLabel, CellValue, ProfileTable, TableRow};
 
 /// Numbers the cells of a compatibility table, so that those that read the same get the same number.
 pub(super) fn number_cells(table: &ProfileTable<'_>) -> Vec<usize> {

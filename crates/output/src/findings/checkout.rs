@@ -12,7 +12,7 @@ pub struct Checkout {
 impl Checkout {
     /// `below` is the working directory relative to `root`, or empty. Both use forward slashes.
     #[must_use]
-    pub(crate) fn new(root: &str, below: &str) -> Self {
+    pub fn new(root: &str, below: &str) -> Self {
         Self {
             root: root.trim_end_matches('/').to_owned(),
             working_directory: below.trim_matches('/').to_owned(),
@@ -21,7 +21,6 @@ impl Checkout {
 
     /// Returns the path relative to the root. Files outside the checkout get an absolute path, and
     /// names such as `<stdin>` are unchanged.
-    #[must_use]
     pub(crate) fn name<'n>(&self, name: &'n str) -> Cow<'n, str> {
         if name.starts_with('<') || (is_absolute(name) && self.strip_root(name).is_none()) {
             return Cow::Borrowed(name);

@@ -4,14 +4,16 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::finding::{Finding, MissingInput, Severity};
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::linter::lint::{Implication, Implications};
-use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
-use crate::output::findings::FoldedFinding;
-use crate::output::{Color, Document, StyledText, TextStyle};
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::finding::{Finding, MissingInput, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{Implication, Implications};
+use cpcap_linter::rules::yaml::unrendered_template::CHART_HELP;
+
+use crate::findings::FoldedFinding;
+use crate::{Color, Document, StyledText, TextStyle};
 
 /// Longer lists of objects, files and rules are cut off.
 const MAX_LISTED: usize = 3;

@@ -1,6 +1,6 @@
 //! Describes the codes that `check` and `diff` report in place of a rule name.
 
-pub(crate) struct CodeDescription {
+pub struct CodeDescription {
     pub code: &'static str,
     pub title: &'static str,
     pub help: &'static str,
@@ -17,7 +17,7 @@ const OTHER: CodeDescription = row(
     "The message says what was found. `cpcap check` prints the complete report.",
 );
 
-pub(crate) const CODES: &[CodeDescription] = &[
+pub const CODES: &[CodeDescription] = &[
     row(
         "check/aborted",
         "The check could not run, so nothing was checked. The exit code is 2.",

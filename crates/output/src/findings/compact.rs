@@ -2,12 +2,13 @@
 
 use std::io::{self, Write};
 
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::FindingDisplayOptions;
-use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
-use crate::output::{Document, StyledText, TextStyle};
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::LintOutcome;
+
+use crate::findings::FindingDisplayOptions;
+use crate::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
+use crate::{Document, StyledText, TextStyle};
 
 pub(super) fn write(
     outcome: &LintOutcome,

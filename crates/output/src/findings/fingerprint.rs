@@ -3,10 +3,11 @@
 
 use std::collections::HashMap;
 
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::FindingDisplayOptions;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::LintOutcome;
+
+use crate::findings::FindingDisplayOptions;
 
 /// Returns a unique fingerprint per finding. Duplicates get a sequence number.
 pub(super) fn compute_fingerprints(

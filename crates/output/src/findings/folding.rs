@@ -2,32 +2,34 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::finding::{Finding, Severity};
-use crate::base::sort::StableSort as _;
-use crate::linter::lint::reports_gap;
-use crate::output::findings::format_counts;
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
+use cpcap_linter::lint::reports_gap;
+
+use crate::findings::format_counts;
 
 /// A finding that follows from no other in the report, with those that follow from it.
-pub(crate) struct FoldedFinding<'f> {
+pub struct FoldedFinding<'f> {
     pub cause: &'f Finding,
     pub consequences: Vec<&'f Finding>,
 }
 
 impl FoldedFinding<'_> {
     /// The highest severity. A likely misspelling is a warning, but its consequences are errors.
-    pub(crate) fn severity(&self) -> Severity {
+    pub fn severity(&self) -> Severity {
         let severities = self.consequences.iter().map(|finding| finding.severity);
         severities.fold(self.cause.severity, Severity::max)
     }
 
-    pub(crate) fn describe_consequences(&self) -> Option<String> {
+    pub fn describe_consequences(&self) -> Option<String> {
         describe_consequences(self.cause, &self.consequences)
     }
 }
 
 /// Keeps the order of the causes. A finding whose cause is not among `findings` counts as a cause.
-pub(crate) fn fold_consequences<'f>(
+pub fn fold_consequences<'f>(
     findings: impl IntoIterator<Item = &'f Finding>,
 ) -> Vec<FoldedFinding<'f>> {
     let findings: Vec<&Finding> = findings.into_iter().collect();

@@ -2,15 +2,14 @@
 
 use std::io::{self, Write};
 
-use crate::analysis::messages;
-use crate::base::finding::Severity;
-use crate::base::sanitize::escape_text;
-use crate::base::source::Sources;
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::origins::{locate_in_repository, name_file};
-use crate::output::findings::{
-    FindingDisplayOptions, FoldedFinding, fold_consequences, full_message,
-};
+use cpcap_analysis::messages;
+use cpcap_base::finding::Severity;
+use cpcap_base::sanitize::escape_text;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::LintOutcome;
+
+use crate::findings::origins::{locate_in_repository, name_file};
+use crate::findings::{FindingDisplayOptions, FoldedFinding, fold_consequences, full_message};
 
 pub(super) fn write(
     outcome: &LintOutcome,

@@ -3,15 +3,15 @@
 use std::borrow::Cow;
 use std::io::{self, Write};
 
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::LintOutcome;
 use serde::Serialize;
 
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::Sources;
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::fingerprint::compute_fingerprints;
-use crate::output::findings::origins::{locate_in_repository, name_file};
-use crate::output::findings::{FindingDisplayOptions, full_message};
-use crate::output::json;
+use crate::findings::fingerprint::compute_fingerprints;
+use crate::findings::origins::{locate_in_repository, name_file};
+use crate::findings::{FindingDisplayOptions, full_message};
+use crate::json;
 
 #[derive(Serialize)]
 struct CodeQualityIssue<'a> {

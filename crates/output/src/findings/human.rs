@@ -3,20 +3,21 @@
 use std::collections::HashMap;
 use std::io::{self, Write};
 
-use crate::base::finding::{Finding, Label, Severity};
-use crate::base::limit::Limit;
-use crate::base::manual::rule_url;
-use crate::base::source::{Place, Source, Sources, Span};
-use crate::linter::lint::LintOutcome;
-use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
-use crate::output::findings::folding::{FoldedFinding, describe_consequences, fold_consequences};
-use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
-use crate::output::findings::similar::{SimilarFindings, group_by_cause};
-use crate::output::findings::{
+use cpcap_base::finding::{Finding, Label, Severity};
+use cpcap_base::limit::Limit;
+use cpcap_base::manual::rule_url;
+use cpcap_base::source::{Place, Source, Sources, Span};
+use cpcap_linter::lint::LintOutcome;
+
+use crate::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
+use crate::findings::folding::{FoldedFinding, describe_consequences, fold_consequences};
+use crate::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
+use crate::findings::similar::{SimilarFindings, group_by_cause};
+use crate::findings::{
     FindingDisplayOptions, select_most_severe, statistics, summarize_folded, summary,
 };
-use crate::output::findings::{closing, compact};
-use crate::output::{Color, Document, StyledText, TextStyle};
+use crate::findings::{closing, compact};
+use crate::{Color, Document, StyledText, TextStyle};
 
 /// A related location within this many lines shares the finding's excerpt.
 const NEAR_LINES: usize = 4;
@@ -221,7 +222,7 @@ fn write_summary(
 ///
 /// # Errors
 /// Returns the writer's error.
-pub(crate) fn write_fatal_error(
+pub fn write_fatal_error(
     path: &str,
     message: &str,
     help: Option<&str>,

@@ -3,18 +3,18 @@
 use std::borrow::Cow;
 use std::io::{self, Write};
 
+use cpcap_base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{Source, Sources, Span};
+use cpcap_linter::lint::{LintOutcome, SkippedDocument, Summary};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::printable_fixes::PrintableFixes;
-use crate::base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
-use crate::base::model::path::FieldPath;
-use crate::base::source::{Source, Sources, Span};
-use crate::linter::lint::{LintOutcome, SkippedDocument, Summary};
-use crate::output::findings::FindingDisplayOptions;
-use crate::output::findings::shoot_groups::group_across_shoots;
-use crate::output::findings::statistics::{RuleCount, count_by_rule};
-use crate::output::json;
+use crate::findings::FindingDisplayOptions;
+use crate::findings::shoot_groups::group_across_shoots;
+use crate::findings::statistics::{RuleCount, count_by_rule};
+use crate::json;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -22,7 +22,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap lint --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Report<'a> {
+pub struct Report<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The totals for the run.

@@ -4,11 +4,12 @@
 use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
-use crate::base::finding::Finding;
-use crate::base::sanitize::{escape_line, escape_text};
-use crate::base::source::{FileId, Sources};
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::{FindingDisplayOptions, full_message};
+use cpcap_base::finding::Finding;
+use cpcap_base::sanitize::{escape_line, escape_text};
+use cpcap_base::source::{FileId, Sources};
+use cpcap_linter::lint::LintOutcome;
+
+use crate::findings::{FindingDisplayOptions, full_message};
 
 pub(super) fn write(
     outcome: &LintOutcome,

@@ -3,16 +3,17 @@
 
 use std::io::{self, Write};
 
-use crate::analysis::messages;
-use crate::base::finding::Severity;
-use crate::base::manual::rule_url;
-use crate::base::source::{Place, Sources};
-use crate::linter::lint::LintOutcome;
-use crate::output::add_landscape_to_title;
-use crate::output::findings::{
+use cpcap_analysis::messages;
+use cpcap_base::finding::Severity;
+use cpcap_base::manual::rule_url;
+use cpcap_base::source::{Place, Sources};
+use cpcap_linter::lint::LintOutcome;
+
+use crate::add_landscape_to_title;
+use crate::findings::{
     FindingDisplayOptions, FoldedFinding, fold_consequences, format_counts, summarize_folded,
 };
-use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
+use crate::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
 /// The bytes reserved for headings and the truncation notice.
 const RESERVE: usize = 2_000;

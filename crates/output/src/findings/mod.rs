@@ -2,7 +2,7 @@
 
 mod checkout;
 mod closing;
-pub(crate) mod codes;
+pub mod codes;
 mod compact;
 mod fingerprint;
 mod folding;
@@ -15,7 +15,7 @@ mod line_hash;
 mod markdown;
 mod origins;
 mod printable_fixes;
-pub(crate) mod rendered;
+pub mod rendered;
 mod sarif;
 mod shoot_groups;
 mod similar;
@@ -25,25 +25,26 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::io::{self, Write};
 
-use crate::analysis::messages::pluralize;
-use crate::base::finding::{Finding, Severity};
-use crate::base::limit::Limit;
-use crate::base::sanitize;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::linter::lint::{FixCounts, Fixable, LintOutcome, Summary};
-use crate::output::secrets::hide_in_findings;
-use crate::output::{Document, TerminalOptions};
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::limit::Limit;
+use cpcap_base::sanitize;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{FixCounts, Fixable, LintOutcome, Summary};
 
-use crate::output::runner_commands::escape_runner_commands;
+use crate::secrets::hide_in_findings;
+use crate::{Document, TerminalOptions};
 
-pub(crate) use checkout::Checkout;
-pub(crate) use folding::{FoldedFinding, fold_consequences};
+use crate::runner_commands::escape_runner_commands;
+
+pub use checkout::Checkout;
+pub use folding::{FoldedFinding, fold_consequences};
 pub(crate) use human::partition_labels;
-pub(crate) use human::write_fatal_error;
-pub(crate) use json::Report as JsonReport;
-pub(crate) use origins::move_to_existing_files;
-pub(crate) use sarif::truncation_warning as sarif_truncation_warning;
+pub use human::write_fatal_error;
+pub use json::Report as JsonReport;
+pub use origins::move_to_existing_files;
+pub use sarif::sarif_truncation_warning;
 pub(crate) use similar::group_similar;
 
 /// An output format for findings.
@@ -149,7 +150,7 @@ const NOTHING_VALIDATED: &str = "no profiles or Shoots were validated";
 
 /// Formats the summary line, without a newline.
 #[must_use]
-pub(crate) fn summary(summary: &Summary) -> String {
+pub fn summary(summary: &Summary) -> String {
     let Summary { errors, warnings, notes, .. } = *summary;
     let counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
     format_summary(summary, &counts.join(", "))
@@ -224,7 +225,7 @@ pub(crate) fn format_counts(counts: &[(usize, &str)]) -> Vec<String> {
 
 /// Summarizes the changes that `--fix` would make, without a newline.
 #[must_use]
-pub(crate) fn would_fix(summary: &Summary) -> String {
+pub fn would_fix(summary: &Summary) -> String {
     let fixes = summary.fixes.unwrap_or_default();
     format!("would fix {}", describe_fixes(fixes))
 }
@@ -245,7 +246,7 @@ fn describe_fixes(fixes: FixCounts) -> String {
 ///
 /// # Errors
 /// Returns the writer's error.
-pub(crate) fn write_details(
+pub fn write_details(
     outcome: &LintOutcome,
     sources: &Sources,
     out: &mut dyn Write,

@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::Finding;
-use crate::base::source::{FileChange, FileId, Place, Sources, Span};
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileChange, FileId, Place, Sources, Span};
 
 /// Moves the locations that are still in rendered text to a file of its source. The order of
 /// the findings stays, so that fingerprints can be computed from the original ones.
@@ -43,7 +43,7 @@ pub(super) fn name_file(file: FileId, sources: &Sources) -> &str {
 
 /// Moves the findings in deleted files, the base, directories and the cluster to a file that `exists`,
 /// because code scanning cannot show them there. A changed file is preferred.
-pub(crate) fn move_to_existing_files(
+pub fn move_to_existing_files(
     findings: &mut [Finding],
     sources: &Sources,
     exists: &dyn Fn(&str) -> bool,

@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use crate::base::finding::{Edit, Finding, Fix};
-use crate::base::secrets::{Secrecy, SecretSpans, ValueContext, find_unknown_values};
-use crate::base::source::{FileId, Source, Sources};
+use cpcap_base::finding::{Edit, Finding, Fix};
+use cpcap_base::secrets::{Secrecy, SecretSpans, ValueContext, find_unknown_values};
+use cpcap_base::source::{FileId, Source, Sources};
 
 #[derive(Default)]
 pub(super) struct PrintableFixes {

@@ -1,16 +1,16 @@
 //! Merged NamespacedCloudProfiles as YAML and JSON.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::rendered::{ProviderConfigMerge, RenderShape, RenderedProfile};
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::sanitize;
-use crate::base::source::Sources;
-use crate::base::yaml::{self, AnnotationStep};
-use crate::gardener::merge::{EntryProvenance, MergedEntry};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::rendered::{ProviderConfigMerge, RenderShape, RenderedProfile};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::sanitize;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml::{self, AnnotationStep};
+use cpcap_gardener::merge::{EntryProvenance, MergedEntry};
 
 /// An object and how to print it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct RenderOutput<'r, 'p, 'a> {
+pub struct RenderOutput<'r, 'p, 'a> {
     pub rendered: &'r RenderedProfile<'p, 'a>,
     pub sources: &'r Sources,
     pub shape: RenderShape,
@@ -20,7 +20,7 @@ pub(crate) struct RenderOutput<'r, 'p, 'a> {
 
 /// `NamespacedCloudProfile namespace/name (file)`
 #[must_use]
-pub(crate) fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
+pub fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
     let text = format!(
         "{} {} ({})",
         item.object.kind.as_str(),
@@ -31,7 +31,7 @@ pub(crate) fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
 }
 
 /// Adds the header and the provenance to the YAML of the object.
-pub(crate) fn comment_yaml(printed: &RenderOutput<'_, '_, '_>, document: String) -> String {
+pub fn comment_yaml(printed: &RenderOutput<'_, '_, '_>, document: String) -> String {
     let rendered = printed.rendered;
     let mut text = format!("# {}\n", name(rendered.item, printed.sources));
     text.push_str(&format!(

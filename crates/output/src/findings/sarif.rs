@@ -4,22 +4,22 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io::{self, Write};
 
+use cpcap_base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
+use cpcap_base::manual::rule_url;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{Place, Source, Sources, Span};
+use cpcap_linter::lint::LintOutcome;
+use cpcap_linter::rules::{self, Rule};
 use serde::Serialize;
 
 use super::printable_fixes::PrintableFixes;
-use crate::base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
-use crate::base::manual::rule_url;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{Place, Source, Sources, Span};
-use crate::linter::lint::LintOutcome;
-use crate::linter::rules::{self, Rule};
-use crate::output::findings::checkout::has_drive;
-use crate::output::findings::codes::describe_code;
-use crate::output::findings::fingerprint::compute_fingerprints;
-use crate::output::findings::line_hash::LineHashes;
-use crate::output::findings::origins::{locate_in_repository, name_file};
-use crate::output::findings::{FindingDisplayOptions, full_message, select_most_severe};
-use crate::output::json;
+use crate::findings::checkout::has_drive;
+use crate::findings::codes::describe_code;
+use crate::findings::fingerprint::compute_fingerprints;
+use crate::findings::line_hash::LineHashes;
+use crate::findings::origins::{locate_in_repository, name_file};
+use crate::findings::{FindingDisplayOptions, full_message, select_most_severe};
+use crate::json;
 
 const SCHEMA: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
@@ -269,7 +269,7 @@ pub(super) fn write(
         column_kind: "unicodeCodePoints",
         original_uri_base_ids: BTreeMap::from([(ROOT, root)]),
         results,
-        invocations: truncation_warning(outcome).map(|text| {
+        invocations: sarif_truncation_warning(outcome).map(|text| {
             [Invocation {
                 execution_successful: true,
                 tool_execution_notifications: [Notification { message: SarifMessage { text } }],
@@ -280,7 +280,7 @@ pub(super) fn write(
 }
 
 /// Returns a warning if the SARIF output omits findings.
-pub(crate) fn truncation_warning(outcome: &LintOutcome) -> Option<String> {
+pub fn sarif_truncation_warning(outcome: &LintOutcome) -> Option<String> {
     let total = outcome.findings.len();
     (total > MAX_RESULTS).then(|| {
         format!(

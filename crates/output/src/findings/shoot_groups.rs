@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
 
-use crate::analysis::messages;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::{ObjectKind, qualified_name};
-use crate::base::source::Sources;
+use cpcap_analysis::messages;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::object::{ObjectKind, qualified_name};
+use cpcap_base::source::Sources;
 
 /// A group of findings that differ only in their Shoot and worker pool names.
 #[derive(Debug)]

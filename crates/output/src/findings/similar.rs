@@ -1,12 +1,13 @@
 //! Groups findings that repeat one mistake across many entries. Machine-readable formats always
 //! list every finding.
 
-use crate::analysis::messages::{group_by_key, join_truncated};
-use crate::base::finding::{ErrorType, Finding, Severity};
-use crate::base::model::path::FieldPath;
-use crate::base::sanitize::escape_text;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
+use cpcap_analysis::messages::join_truncated;
+use cpcap_base::finding::{ErrorType, Finding, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sanitize::escape_text;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
 
 /// In a report, up to this many similar findings are shown individually.
 const MAX_UNGROUPED: usize = 3;

@@ -4,14 +4,14 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::sort::StableSort as _;
+use cpcap_linter::lint::{Fixable, LintOutcome};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::finding::{Finding, Severity};
-use crate::base::sort::StableSort as _;
-use crate::linter::lint::{Fixable, LintOutcome};
-use crate::output::findings::{FindingDisplayOptions, describe_fixable};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
+use crate::findings::{FindingDisplayOptions, describe_fixable};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// The number of findings for one rule.
 #[derive(Debug, Serialize, JsonSchema)]

@@ -1,18 +1,18 @@
 //! Draws the version calendar of a profile as an SVG timeline, with the same dates as tables.
 //! Horizontal positions are percentages, so zooming only changes the SVG's width.
 
+use crate::views::maintain::{render_dates, render_forced_updates, start_label};
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use maud::{Markup, html};
-
-use crate::analysis::messages::pluralize;
-use crate::analysis::uses::{EntryKey, EntryKind, EntryUsage, ProfileUses};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::{SECONDS_PER_DAY as DAY, Time};
-use crate::base::sanitize::escape_name;
-use crate::ops::maintain::{
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::uses::{EntryKey, EntryKind, EntryUsage, ProfileUses};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::{SECONDS_PER_DAY as DAY, Time};
+use cpcap_base::sanitize::escape_name;
+use cpcap_ops::maintain::{
     MissingUpgradePath, ProfileForecast, TimelineChange, VersionCalendar, VersionTimeline,
 };
+use maud::{Markup, html};
 
 /// Heights in pixels. Keep them in sync with `calendar.css`.
 const AXIS: usize = 36;
@@ -33,8 +33,8 @@ pub(super) fn render_calendar(
     html! {
         (draw_calendars(&[(None, timeline)], uses, number))
         h3 { "Classification changes" }
-        (timeline.render_dates(explain).html())
-        @let moves = timeline.render_forced_updates(explain).html();
+        (render_dates(timeline, explain).html())
+        @let moves = render_forced_updates(timeline, explain).html();
         @if !moves.0.is_empty() {
             h3 { "Forced updates" }
             (moves)
@@ -126,7 +126,7 @@ fn render_legend(
             @if parts.iter().any(|(_, timeline)| !timeline.profile.stuck.is_empty()) {
                 li { b.red { "✕" } " expires with no upgrade path" }
             }
-            li { b.cal-today { "┃" } " " (profile.start_label()) ": " (profile.now) }
+            li { b.cal-today { "┃" } " " (start_label(profile)) ": " (profile.now) }
         }
         @if number == 0 { (define_patterns()) }
     }

@@ -3,20 +3,20 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::messages::numbered_name;
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::flavor_map::MapCell;
+use cpcap_gardener::matching::Matcher;
+use cpcap_ops::match_::MappedResult;
+use cpcap_ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use serde::Serialize;
 
-use crate::analysis::messages::numbered_name;
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::flavor_map::MapCell;
-use crate::gardener::matching::Matcher;
-use crate::ops::match_::MappedResult;
-use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
-use crate::output::StyledText;
-use crate::output::html::{DocumentInterner, InternedDocuments, ValueInterner};
-use crate::output::views::match_::MatchStatus;
-use crate::output::views::match_::explanations::{artifacts_by_region, list_pairs};
-use crate::output::views::table::column_names;
+use crate::StyledText;
+use crate::html::{DocumentInterner, InternedDocuments, ValueInterner};
+use crate::views::match_::MatchStatus;
+use crate::views::match_::explanations::{artifacts_by_region, list_pairs};
+use crate::views::table::column_names;
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
 /// quickly.

@@ -1,35 +1,36 @@
 //! The HTML page of `cpcap diff`: the report, a compatibility table and version calendars.
 
+use cpcap_analysis::messages::{pluralize, quoted, quoted_list};
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_compare::impact::ImpactKind;
+use cpcap_compare::verdict::Category;
+use cpcap_ops::maintain::VersionCalendar;
 use maud::{Markup, html};
 use serde::Serialize;
 use similar::ChangeTag;
 
-use crate::analysis::messages::{pluralize, quoted, quoted_list};
-use crate::base::model::time::Time;
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::compare::impact::ImpactKind;
-use crate::compare::verdict::Category;
-use crate::ops::maintain::VersionCalendar;
-use crate::output::html::render_message;
-use crate::output::pages::{PageSection, calendar, render_page};
-use crate::output::views::diff::{
+use crate::html::render_message;
+use crate::pages::{PageSection, calendar, render_page};
+use crate::views::diff::section_heading;
+use crate::views::diff::{
     CellChange, ChangeMatrix, ChangeReport, EntryMarker, LandscapeResult, ReportEntry,
     ReportStatus, TimelineTable,
 };
-use crate::output::views::maintain::render_calendar_changes;
+use crate::views::maintain::render_calendar_changes;
 
 /// The maximum number of versions in all calendars. More would make the page slow to open.
 const MAX_DRAWN_VERSIONS: usize = 400;
 
 /// The compared inputs, as given on the command line.
-pub(crate) enum ComparedInputs {
+pub enum ComparedInputs {
     /// A git revision range and the paths within it. No paths means the whole repository.
     Git(String, Vec<String>),
     Paths(Vec<String>),
 }
 
 /// The inputs and the reference time of a comparison.
-pub(crate) struct ComparisonInfo {
+pub struct ComparisonInfo {
     pub inputs: ComparedInputs,
     pub now: Time,
     /// Whether the time was set on the command line.
@@ -63,7 +64,7 @@ impl ComparisonInfo {
 
 /// Renders the page. `calendars` has both revisions of each profile whose versions or dates change,
 /// `data` is embedded as JSON, and `quiet` omits the verdict and explanations.
-pub(crate) fn render_diff_page(
+pub fn render_diff_page(
     report: &ChangeReport,
     compared: &ComparisonInfo,
     calendars: Vec<[VersionCalendar<'_>; 2]>,
@@ -272,7 +273,7 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
             }
         }
     };
-    PageSection::new(id, section.heading(), body)
+    PageSection::new(id, section_heading(section), body)
 }
 
 fn entry_body(entry: &ReportEntry) -> Markup {

@@ -2,21 +2,21 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::manual::rule_url;
+use cpcap_base::sanitize::escape_prose;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::FilteredCounts;
 use maud::{Markup, html};
 
-use crate::analysis::messages::pluralize;
-use crate::base::finding::{Finding, Severity};
-use crate::base::manual::rule_url;
-use crate::base::sanitize::escape_prose;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::linter::lint::FilteredCounts;
-use crate::output::TerminalOptions;
-use crate::output::excerpt::ExcerptRenderer;
-use crate::output::findings::{
+use crate::TerminalOptions;
+use crate::excerpt::ExcerptRenderer;
+use crate::findings::{
     FoldedFinding, fold_consequences, format_counts, group_similar, partition_labels,
 };
-use crate::output::html::render_message;
+use crate::html::render_message;
 
 /// The maximum number of findings on a page.
 const MAX_FINDINGS: usize = 500;

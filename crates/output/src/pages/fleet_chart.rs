@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::model::time::Time;
+use cpcap_ops::maintain::UpdateOutcome;
 use maud::{Markup, html};
 
-use crate::analysis::messages::pluralize;
-use crate::base::model::time::Time;
-use crate::ops::maintain::UpdateOutcome;
-use crate::output::views::maintain::ShootUpdate;
+use crate::views::maintain::ShootUpdate;
 
 /// The outcomes from the bottom of a bar to its top, with their CSS classes and labels.
 pub(super) const SERIES: [(UpdateOutcome, &str, &str); 3] = [

@@ -3,28 +3,28 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::uses::UsageIndex;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{FilteredCounts, LintOutcome, LintVerdict};
+use cpcap_ops::maintain::VersionCalendar;
 use maud::{Markup, html};
 use sha2::{Digest, Sha256};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::pluralize;
-use crate::analysis::uses::UsageIndex;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::natural::compare_naturally;
-use crate::base::model::time::Time;
-use crate::base::sanitize::escape_line;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::linter::lint::{FilteredCounts, LintOutcome, LintVerdict};
-use crate::ops::maintain::VersionCalendar;
-use crate::output::add_landscape_to_title;
-use crate::output::html::render_message;
-use crate::output::pages::profile::{PageFrame, ProfilePage, ProfilePageOptions};
-use crate::output::pages::{PageSection, calendar, findings, render_page, render_profiles_page};
-use crate::output::profile_order::{Kinship, order_parents_first};
+use crate::add_landscape_to_title;
+use crate::html::render_message;
+use crate::pages::profile::{PageFrame, ProfilePage, ProfilePageOptions};
+use crate::pages::{PageSection, calendar, findings, render_page, render_profiles_page};
+use crate::profile_order::{Kinship, order_parents_first};
 
 /// The file name of the index page.
-pub(crate) const INDEX: &str = "index.html";
+pub const INDEX: &str = "index.html";
 /// Profile names are truncated to this length in file names.
 const MAX_STEM_LENGTH: usize = 60;
 /// The length of the hash suffix that makes file names unique.
@@ -35,7 +35,7 @@ const DEVICES: &[&str] = &["aux", "con", "nul", "prn"];
 const NUMBERED_DEVICES: &[&str] = &["com", "lpt"];
 
 /// One profile in the report.
-pub(crate) struct ReportedProfile<'r, 't> {
+pub struct ReportedProfile<'r, 't> {
     pub item: &'r DecodedObject<'t>,
     pub page: ProfilePage<'t>,
     /// `None` if the profile could not be read.
@@ -46,7 +46,7 @@ pub(crate) struct ReportedProfile<'r, 't> {
 
 /// What the pages of a report share.
 #[derive(Clone, Copy)]
-pub(crate) struct Site<'r> {
+pub struct Site<'r> {
     /// The lint results.
     pub outcome: &'r LintOutcome,
     pub uses: &'r UsageIndex<'r>,
@@ -55,7 +55,7 @@ pub(crate) struct Site<'r> {
 }
 
 /// The line of a profile in the index.
-pub(crate) struct IndexRow<'t> {
+pub struct IndexRow<'t> {
     status: ProfileStatus,
     name: String,
     kinship: Kinship<'t>,
@@ -125,7 +125,7 @@ impl ProfileStatus {
 
 impl Site<'_> {
     /// Returns the profile's line in the index, and the HTML of its page, which is named `file`.
-    pub(crate) fn render_profile<'t>(
+    pub fn render_profile<'t>(
         self,
         entry: ReportedProfile<'_, 't>,
         verdict: &LintVerdict,
@@ -168,7 +168,7 @@ impl Site<'_> {
     }
 
     /// `unread` has the error messages for the unreadable inputs.
-    pub(crate) fn render_index(self, mut rows: Vec<IndexRow<'_>>, unread: &[String]) -> String {
+    pub fn render_index(self, mut rows: Vec<IndexRow<'_>>, unread: &[String]) -> String {
         let mut others: Vec<Option<&Finding>> = self.outcome.findings.iter().map(Some).collect();
         for position in rows.iter().flat_map(|row| &row.findings) {
             others[*position] = None;
@@ -284,7 +284,7 @@ fn render_index(
 }
 
 /// Derives a file name from each profile name, adding a hash if it would be unsafe or not unique.
-pub(crate) fn name_pages(items: &[&DecodedObject<'_>], sources: &Sources) -> Vec<String> {
+pub fn name_pages(items: &[&DecodedObject<'_>], sources: &Sources) -> Vec<String> {
     let plain: Vec<(String, bool)> = items
         .iter()
         .map(|item| safe_file_stem(item.object.namespace(), *item.object.meta.name))

@@ -1,26 +1,27 @@
 //! The HTML page of `cpcap maintain`: a summary, the results per Shoot, and version calendars.
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::uses::UsageIndex;
+use cpcap_base::model::natural::natural_all;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::escape_name;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_ops::maintain::{ShootForecast, SimulatedShoot, UpdateOutcome, VersionCalendar};
 use maud::{Markup, html};
 
-use crate::analysis::messages::pluralize;
-use crate::analysis::uses::UsageIndex;
-use crate::base::model::natural::natural_all;
-use crate::base::model::object::qualified_name;
-use crate::base::model::time::Time;
-use crate::base::sanitize::escape_name;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::ops::maintain::{ShootForecast, SimulatedShoot, UpdateOutcome, VersionCalendar};
-use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
-use crate::output::profile_order::order_parents_first;
-use crate::output::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
-use crate::output::views::unknown::append_unknown;
-use crate::output::views::uses::{UsageFilter, UsesView};
-use crate::output::{Document, add_landscape_to_title};
+use crate::pages::{PageSection, calendar, fleet_chart, render_page};
+use crate::profile_order::order_parents_first;
+use crate::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
+use crate::views::maintain::{describe_profile, describe_range, write_shoot};
+use crate::views::unknown::append_unknown;
+use crate::views::uses::{UsageFilter, UsesView};
+use crate::{Document, add_landscape_to_title};
 
 /// The level of detail.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MaintainPageOptions<'a> {
+pub struct MaintainPageOptions<'a> {
     pub summary: &'a MaintenanceSummary<'a>,
     /// One entry for each Shoot in the report.
     pub shoots: &'a [SimulatedShoot<'a>],
@@ -33,7 +34,7 @@ pub(crate) struct MaintainPageOptions<'a> {
 }
 
 /// Renders the page.
-pub(crate) fn render_maintain_page(
+pub fn render_maintain_page(
     json: &MaintainJson<'_>,
     calendars: &[VersionCalendar<'_>],
     uses: &UsageIndex<'_>,
@@ -99,7 +100,9 @@ pub(crate) fn render_maintain_page(
         }
     };
     let lead = match calendars {
-        [only] => format!("{}. {}.", only.profile.title(), only.profile.describe_range()),
+        [only] => {
+            format!("{}. {}.", describe_profile(&only.profile), describe_range(&only.profile))
+        }
         _ => format!("As of {now}."),
     };
     render_page(&add_landscape_to_title(&title, sources), &lead, None, &sections, json)
@@ -117,7 +120,7 @@ fn render_shoots(forecasts: &[ShootForecast<'_>], options: MaintainPageOptions<'
     });
     let text = |shoot: &ShootForecast<'_>, simulated: &SimulatedShoot<'_>| {
         let mut out = Document::default();
-        shoot.text(simulated, options.explain, &mut out);
+        write_shoot(shoot, simulated, options.explain, &mut out);
         out.quiet(options.quiet).html()
     };
     html! {

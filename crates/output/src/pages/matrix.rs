@@ -1,18 +1,18 @@
 //! Renders a `cpcap table` table as accessible HTML, with row and column totals.
 
-use maud::{Markup, html};
-
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::ops::table::{
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_ops::table::{
     ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow, VersionHeading,
 };
-use crate::output::Document;
-use crate::output::html::render_prose;
-use crate::output::views::table::{
+use maud::{Markup, html};
+
+use crate::Document;
+use crate::html::render_prose;
+use crate::views::table::{
     CellTone, ColumnHeading, TableNotation, TableTexts, cell_tone_at, column_group,
 };
-use crate::output::views::unknown::write_unknown;
+use crate::views::unknown::write_unknown;
 
 /// Renders a table with its caption and legend. `position` is its index on the page.
 pub(super) fn render_matrix(

@@ -14,18 +14,18 @@ mod regional;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::text::is_invisible_or_control;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::base::sanitize::escape_line;
-use crate::base::text::is_invisible_or_control;
-use crate::output::html::render_message;
+use crate::html::render_message;
 
-pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
-pub(crate) use index::{INDEX, ReportedProfile, Site, name_pages};
-pub(crate) use maintain::{MaintainPageOptions, render_maintain_page};
-pub(crate) use profile::{PageFrame, ProfilePage, ProfilePageOptions, render_profiles_page};
+pub use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
+pub use index::{INDEX, ReportedProfile, Site, name_pages};
+pub use maintain::{MaintainPageOptions, render_maintain_page};
+pub use profile::{PageFrame, ProfilePage, ProfilePageOptions, render_profiles_page};
 
 const STYLE: &str =
     concat!(include_str!("page.css"), include_str!("calendar.css"), include_str!("diff.css"));
@@ -37,7 +37,7 @@ const SCRIPT: &str = concat!(
 );
 
 /// A page section with a heading.
-pub(crate) struct PageSection {
+pub struct PageSection {
     /// The URL fragment: letters, digits and hyphens.
     pub id: String,
     pub heading: String,
@@ -135,7 +135,7 @@ fn policy_hash(source: &str) -> String {
 
 /// Serializes JSON for a `<script>` element, escaping markup, invisible and control characters.
 fn embed_json(data: &impl Serialize) -> String {
-    let text = crate::output::json::to_compact_report(data).unwrap_or_else(|_| "{}".to_owned());
+    let text = crate::json::to_compact_report(data).unwrap_or_else(|_| "{}".to_owned());
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {
         if matches!(character, '<' | '>' | '&') || is_invisible_or_control(character) {

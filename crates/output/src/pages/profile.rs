@@ -4,29 +4,29 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
+use cpcap_analysis::messages::{artifacts, format_document, pluralize};
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::config::Preview;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::source::Sources;
+use cpcap_gardener::matching::{QueriedSide, ResolvedQuery};
+use cpcap_ops::match_::{HardwareSplit, MatchQuery, MatchResult, QueryResult};
+use cpcap_ops::table::{
+    self, CellValue, ProfileTable, TableFailure, TableFilters, TableKind, TableSubject,
+};
 use serde::Serialize;
 
 use super::regional::{RegionalTable, list_regional_tables};
-use crate::analysis::messages::{artifacts, format_document, pluralize};
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::config::Preview;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::time::Time;
-use crate::base::sanitize::escape_line;
-use crate::base::source::Sources;
-use crate::gardener::matching::{QueriedSide, ResolvedQuery};
-use crate::ops::match_::{HardwareSplit, MatchQuery, MatchResult, QueryResult};
-use crate::ops::table::{
-    self, CellValue, ProfileTable, TableFailure, TableFilters, TableKind, TableSubject,
-};
-use crate::output::html::render_prose;
-use crate::output::pages::data::{CellExplanations, TableLabels, has_explanations};
-use crate::output::pages::{PageSection, matrix, render_page};
-use crate::output::profile_order::Kinship;
-use crate::output::views::table::{self as tables, TableNotation, Tables};
-use crate::output::views::unknown::append_unknown;
-use crate::output::{Document, add_landscape_to_title};
+use crate::html::render_prose;
+use crate::pages::data::{CellExplanations, TableLabels, has_explanations};
+use crate::pages::{PageSection, matrix, render_page};
+use crate::profile_order::Kinship;
+use crate::views::table::{self as tables, TableNotation, Tables};
+use crate::views::unknown::append_unknown;
+use crate::{Document, add_landscape_to_title};
 
 /// The data that `page.js` reads.
 #[derive(Serialize)]
@@ -46,7 +46,7 @@ struct PageData<'a> {
 
 /// The options for a profile page.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ProfilePageOptions<'f> {
+pub struct ProfilePageOptions<'f> {
     /// The kind of the first table.
     pub kind: TableKind,
     pub filters: &'f TableFilters,
@@ -56,7 +56,7 @@ pub(crate) struct ProfilePageOptions<'f> {
 }
 
 impl<'f> ProfilePageOptions<'f> {
-    pub(crate) fn build_table<'t>(
+    pub fn build_table<'t>(
         self,
         profile: &EffectiveProfile<'t>,
         errors: &ProfileErrors,
@@ -79,7 +79,7 @@ impl<'f> ProfilePageOptions<'f> {
 }
 
 /// The tables of one profile.
-pub(crate) struct ProfilePage<'t> {
+pub struct ProfilePage<'t> {
     name: String,
     pub kinship: Kinship<'t>,
     place: String,
@@ -93,7 +93,7 @@ pub(crate) struct ProfilePage<'t> {
 
 /// Additional content around the tables.
 #[derive(Default)]
-pub(crate) struct PageFrame {
+pub struct PageFrame {
     /// The URL and label of the parent page.
     pub parent: Option<(&'static str, &'static str)>,
     /// A prefix for the subtitle.
@@ -106,7 +106,7 @@ pub(crate) struct PageFrame {
 impl<'t> ProfilePage<'t> {
     /// Builds the remaining tables and the cell explanations. `written` is the profile before
     /// defaulting.
-    pub(crate) fn new(
+    pub fn new(
         profile: &EffectiveProfile<'t>,
         written: &CloudProfile<'t>,
         errors: &ProfileErrors,
@@ -146,7 +146,7 @@ impl<'t> ProfilePage<'t> {
     }
 
     /// Creates a page that shows a reason instead of tables.
-    pub(crate) fn without_tables(subject: TableSubject<'t>, reason: String) -> Self {
+    pub fn without_tables(subject: TableSubject<'t>, reason: String) -> Self {
         Self {
             name: subject.name.to_string(),
             kinship: subject.name.into(),
@@ -224,7 +224,7 @@ fn explain_cells<'t>(
 }
 
 /// Renders one page for one or more profiles.
-pub(crate) fn render_profiles_page(
+pub fn render_profiles_page(
     pages: Vec<ProfilePage<'_>>,
     frame: PageFrame,
     sources: &Sources,

@@ -1,15 +1,15 @@
 //! The compatibility table of each region, which a page shows when its filter selects that region.
 
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::matching::Matcher;
+use cpcap_ops::table::{ProfileTable, TableRequest};
 use maud::Markup;
 use serde::Serialize;
 
 use super::data::{TableAxes, TableLabels, display_name};
 use super::matrix::render_matrix;
-use crate::analysis::messages::group_by_key;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::gardener::matching::Matcher;
-use crate::ops::table::{ProfileTable, TableRequest};
-use crate::output::views::table::TableNotation;
+use crate::views::table::TableNotation;
 
 /// The table that some regions have in common.
 #[derive(Serialize)]

@@ -1,6 +1,6 @@
 //! Descriptions for editors. Those of single fields are in `base::model::schema`.
 
-use crate::base::model::schema::Type;
+use cpcap_base::model::schema::Type;
 
 pub(crate) fn describe_kind(kind: &str) -> &'static str {
     match kind {

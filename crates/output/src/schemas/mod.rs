@@ -5,14 +5,13 @@ mod descriptions;
 
 use std::collections::BTreeMap;
 
+use cpcap_base::model::schema::{ROOTS, Shape, Type, root};
+use cpcap_base::yaml::{NodeId, Tree};
+use cpcap_gardener::provider;
+use cpcap_gardener::provider::checks::Decoding;
+use cpcap_gardener::provider::part::CONFIG_KIND;
+use cpcap_gardener::shoot::validation::{ConfigSection, Extension};
 use serde_json::{Map, Value as Json, json};
-
-use crate::base::model::schema::{ROOTS, Shape, Type, root};
-use crate::base::yaml::{NodeId, Tree};
-use crate::gardener::provider;
-use crate::gardener::provider::checks::Decoding;
-use crate::gardener::provider::part::CONFIG_KIND;
-use crate::gardener::shoot::validation::{ConfigSection, Extension};
 
 const API_VERSION: &str = "core.gardener.cloud/v1beta1";
 /// The name of the schema that covers every kind.
@@ -147,13 +146,13 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
 
 /// Returns the description of a field.
 #[must_use]
-pub(crate) fn description(api_type: &Type, field: &str) -> Option<&'static str> {
+pub fn description(api_type: &Type, field: &str) -> Option<&'static str> {
     descriptions::describe_field(api_type, field)
 }
 
 /// Returns the allowed values of an enumerated field.
 #[must_use]
-pub(crate) fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
+pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
     descriptions::allowed_values(api_type, field).unwrap_or_default()
 }
 
@@ -402,8 +401,9 @@ fn header_schema(api_version: &str, kind: &str) -> Json {
 
 #[cfg(test)]
 mod tests {
+    use cpcap_base::model::schema::{Shape, Type, root};
+
     use super::{SchemaBuilder, TypeNamespace, config_kinds, descriptions, find, names};
-    use crate::base::model::schema::{Shape, Type, root};
 
     /// Collects all reachable types, skipping `status` and `metadata`.
     fn below(api_type: &'static Type, types: &mut Vec<&'static Type>) {
@@ -432,7 +432,7 @@ mod tests {
             below(root(kind).expect("a kind"), &mut types);
         }
         for name in ["aws", "azure", "gcp", "openstack", "alicloud"] {
-            let provider = crate::gardener::provider::find(name).expect("a provider");
+            let provider = cpcap_gardener::provider::find(name).expect("a provider");
             below(provider.config.expect("a type"), &mut types);
         }
         let fields = types

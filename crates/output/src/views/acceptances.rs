@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::config::risk::RiskKind;
-use crate::base::model::object::qualified_name;
-use crate::base::model::time::{SECONDS_PER_DAY, Time};
-use crate::base::sanitize::escape_line;
-use crate::compare::verdict::{AssessedItem, Assessment, ItemContent, LandscapePolicy};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::model::time::{SECONDS_PER_DAY, Time};
+use cpcap_base::sanitize::escape_line;
+use cpcap_compare::verdict::{AssessedItem, Assessment, ItemContent, LandscapePolicy};
 
 /// Stands for the reason, if the command does not know the purpose of the change.
 pub(crate) const UNKNOWN_REASON: &str = "TEXT";

@@ -1,24 +1,24 @@
 //! Renders the result of `cpcap add`.
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::analysis::messages::answers::describe_conflict;
-use crate::analysis::messages::{self, join_truncated, pluralize};
-use crate::analysis::uses::{self, EntryKind};
-use crate::base::model::time::Time;
-use crate::compare::verdict::Assessment;
-use crate::gardener::flavor_map::HardwareConflict;
-use crate::ops::add::{
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_analysis::messages::{self, join_truncated, pluralize};
+use cpcap_analysis::uses::{self, EntryKind};
+use cpcap_base::model::time::Time;
+use cpcap_compare::verdict::Assessment;
+use cpcap_gardener::flavor_map::HardwareConflict;
+use cpcap_ops::add::{
     Addition, BlankReference, BootWarning, FlavorChange, FlavorGroup, ImageLoss, RelatedChanges,
     VersionAction,
 };
-use crate::ops::editing::find_rejections;
-use crate::output::views::diff::DiffReport;
-use crate::output::views::retire::{
+use cpcap_ops::editing::find_rejections;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::views::diff::DiffReport;
+use crate::views::retire::{
     EditedObjectJson, describe_unquoted, find_line, format_entry_heading, format_entry_kind,
 };
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The version of the JSON format.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -30,7 +30,7 @@ const MAX_SHOOTS: usize = 8;
 /// The output of `cpcap add --format json`. With `--all-profiles`, it is an array of these.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct AddReport<'a> {
+pub struct AddReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
     /// The kind of version.
@@ -84,7 +84,7 @@ pub(crate) struct AddReport<'a> {
 /// A lifecycle field that is not copied verbatim.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonLeftOut")]
-pub(crate) struct LifecycleChangeJson<'a> {
+pub struct LifecycleChangeJson<'a> {
     /// The field.
     #[schemars(extend("enum" = ["classification", "expirationDate", "lifecycle"]))]
     pub field: &'a str,
@@ -98,7 +98,7 @@ pub(crate) struct LifecycleChangeJson<'a> {
 /// A blank image reference.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonToFill")]
-pub(crate) struct BlankReferenceJson<'a> {
+pub struct BlankReferenceJson<'a> {
     /// The path of the field in the object.
     pub path: &'a str,
     /// The one-based line in the edited file.
@@ -121,7 +121,7 @@ pub(crate) struct BlankReferenceJson<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonWinner")]
-pub(crate) struct FlavorGroupJson<'a> {
+pub struct FlavorGroupJson<'a> {
     /// The zero-based index in `capabilityFlavors`. Has several entries if ambiguous, and none in
     /// the legacy format.
     pub flavors: &'a [usize],
@@ -136,7 +136,7 @@ pub(crate) struct FlavorGroupJson<'a> {
 impl<'a> AddReport<'a> {
     /// Builds the report. Only its JSON needs an `assessment`.
     #[must_use]
-    pub(crate) fn new(
+    pub fn new(
         addition: &'a Addition<'a>,
         related: &RelatedChanges,
         assessment: Option<&Assessment<'a>>,
@@ -194,11 +194,7 @@ impl<'a> AddReport<'a> {
     }
 
     /// Describes the edit in the past tense, for `--write`.
-    pub(crate) fn describe_edit(
-        &self,
-        addition: &Addition<'_>,
-        related: &RelatedChanges,
-    ) -> Vec<String> {
+    pub fn describe_edit(&self, addition: &Addition<'_>, related: &RelatedChanges) -> Vec<String> {
         let entry = uses::entry_title(addition.entry);
         let profile = messages::describe_object(addition.profile);
         let mut lines = vec![match related.action {
@@ -237,7 +233,7 @@ impl<'a> AddReport<'a> {
     }
 
     /// Returns the options that were verified to resolve the errors.
-    pub(crate) fn remedies(&self) -> impl Iterator<Item = &'static str> {
+    pub fn remedies(&self) -> impl Iterator<Item = &'static str> {
         let deprecate =
             "help: use `--deprecate-previous` to deprecate the previous version in the same edit";
         let preview = "help: use `--classification preview` to add the version as a preview";
@@ -247,11 +243,7 @@ impl<'a> AddReport<'a> {
             .chain(self.preview_helps.then_some(preview))
     }
 
-    pub(crate) fn describe_blanks(
-        &self,
-        related: &RelatedChanges,
-        with_positions: bool,
-    ) -> Vec<String> {
+    pub fn describe_blanks(&self, related: &RelatedChanges, with_positions: bool) -> Vec<String> {
         let file = self.profile.place.file;
         let line = |artifact: &BlankReferenceJson<'_>| {
             let scope = match describe_reference(artifact, related) {
@@ -269,11 +261,7 @@ impl<'a> AddReport<'a> {
     }
 
     /// Renders the report as a document.
-    pub(crate) fn document(
-        &self,
-        addition: &'a Addition<'a>,
-        related: &RelatedChanges,
-    ) -> Document {
+    pub fn document(&self, addition: &'a Addition<'a>, related: &RelatedChanges) -> Document {
         let mut out = Document::default();
         let profile = describe_unquoted(addition.profile);
         let predicate = match related.action {
@@ -419,7 +407,7 @@ impl<'a> AddReport<'a> {
 
 /// Returns a clause for each reason for which machine types lose their image or cannot boot it, and for
 /// each variant that is still missing.
-pub(crate) fn describe_problems(addition: &Addition<'_>, related: &RelatedChanges) -> Vec<String> {
+pub fn describe_problems(addition: &Addition<'_>, related: &RelatedChanges) -> Vec<String> {
     let describe = |loss: &ImageLoss| {
         format!(
             "{} can run {} {}, but not {} ({}): {}",

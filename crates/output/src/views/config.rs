@@ -1,11 +1,10 @@
 //! The versioned JSON format of `config`.
 
+use cpcap_base::config::file::Schema;
+use cpcap_base::yaml::AnnotationStep;
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{Map, Value};
-
-use crate::base::config::file::Schema;
-use crate::base::yaml::AnnotationStep;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -13,7 +12,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The source of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase", tag = "by")]
-pub(crate) enum Origin {
+pub enum Origin {
     /// A command-line flag.
     Flag {
         /// Its name, such as `--deny`.
@@ -33,7 +32,7 @@ pub(crate) enum Origin {
 /// The output of `cpcap config --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct SettingsReport<'a> {
+pub struct SettingsReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The configuration file, if any.
@@ -66,7 +65,7 @@ enum JsonStep<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub(crate) fn json<'a>(
+pub fn json<'a>(
     file: Option<&'a str>,
     settings: &'a Map<String, Value>,
     origins: &'a [(Vec<AnnotationStep>, Origin)],

@@ -1,24 +1,25 @@
 //! Renders what `cpcap check` will report for an edit.
 
-use crate::base::limit::Limit;
-use crate::base::source::Sources;
-use crate::compare::impact::ReleaseEffect;
-use crate::compare::verdict::{Assessment, Category, Failures, ItemContent};
-use crate::gardener::flavor_map::losses::Loss;
-use crate::ops::migrate::exceeds_apply_limit;
-use crate::output::Document;
-use crate::output::views::acceptances::propose_acceptances;
-use crate::output::views::diff::CheckOutcome;
-use crate::output::views::diff::summarize_cause;
-use crate::output::views::diff::{ChangeReport, ReportExtent, ReportStatus};
+use cpcap_base::limit::Limit;
+use cpcap_base::source::Sources;
+use cpcap_compare::impact::ReleaseEffect;
+use cpcap_compare::verdict::{Assessment, Category, Failures, ItemContent};
+use cpcap_gardener::flavor_map::losses::Loss;
+use cpcap_ops::migrate::exceeds_apply_limit;
+
+use crate::Document;
+use crate::views::acceptances::propose_acceptances;
+use crate::views::diff::CheckOutcome;
+use crate::views::diff::summarize_cause;
+use crate::views::diff::{ChangeReport, ReportExtent, ReportStatus};
 
 /// Introduces [`EditReview::accept_entries`].
-pub(crate) const ACCEPT_HELP: &str =
+pub const ACCEPT_HELP: &str =
     "help: if this is intended, add to the list `check.accept` in .cpcap.yaml:";
 
 /// How much of the report is shown. Each level includes the previous one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReviewDetail {
+pub enum ReviewDetail {
     /// The timeline, errors, risks and unknowns.
     Problems,
     Warnings,
@@ -28,7 +29,7 @@ pub(crate) enum ReviewDetail {
 
 /// Why an edit is not written, whatever its review says.
 #[derive(Clone, Copy)]
-pub(crate) enum WriteObstacle {
+pub enum WriteObstacle {
     /// The plan for this landscape is unsafe or impossible.
     Plan,
     OtherLandscape,
@@ -39,7 +40,7 @@ pub(crate) enum WriteObstacle {
 
 impl WriteObstacle {
     /// Returns the sentence that replaces a passing verdict.
-    pub(crate) fn describe(self, subject: &str) -> String {
+    pub fn describe(self, subject: &str) -> String {
         let predicate = match self {
             Self::Plan => "cannot be written as it is",
             Self::OtherLandscape => "is blocked by another landscape",
@@ -51,7 +52,7 @@ impl WriteObstacle {
 }
 
 /// The result of `cpcap check` for an edit.
-pub(crate) struct EditReview {
+pub struct EditReview {
     pub fails: bool,
     /// Whether the edit is written only with `--force`.
     pub is_unsafe: bool,
@@ -72,7 +73,7 @@ pub(crate) struct EditReview {
 impl EditReview {
     /// `reason` describes the edit in the proposed `accept` entries. `is_partial` says whether `check`
     /// may read manifests that the assessment lacks.
-    pub(crate) fn new(
+    pub fn new(
         assessment: &Assessment<'_>,
         report: ChangeReport,
         sources: &Sources,
@@ -130,7 +131,7 @@ impl EditReview {
 
     /// Leaves out the errors, for an edit whose blank image references are listed separately.
     /// `completed` is the review of the edit with references.
-    pub(crate) fn blame_blank_references(&mut self, completed: Self) {
+    pub fn blame_blank_references(&mut self, completed: Self) {
         let entries = &mut self.report.entries;
         entries.retain(|entry| entry.section != Category::Error);
         self.accept_entries = completed.accept_entries;
@@ -147,18 +148,18 @@ impl EditReview {
     }
 
     /// Whether the check fails, reports a risk, or has a timeline.
-    pub(crate) fn is_notable(&self) -> bool {
+    pub fn is_notable(&self) -> bool {
         self.fails
             || self.withdraws_versions
             || !self.report.timeline.rows.is_empty()
             || self.report.entries.iter().any(|entry| is_problem(entry.section))
     }
 
-    pub(crate) fn has_warnings(&self) -> bool {
+    pub fn has_warnings(&self) -> bool {
         self.report.entries.iter().any(|entry| is_warning(entry.section))
     }
 
-    pub(crate) fn details(&self, detail: ReviewDetail) -> Document {
+    pub fn details(&self, detail: ReviewDetail) -> Document {
         let mut report = self.report.clone();
         report.entries.retain(|entry| {
             is_problem(entry.section)

@@ -1,11 +1,12 @@
 //! The list of machine types that `match --region` and `table --availability` print.
 
-use crate::analysis::messages::{join_truncated, numbered_name};
-use crate::base::limit::Limit;
-use crate::base::sanitize::escape_name;
-use crate::ops::table::MachineTypeDetails;
-use crate::output::wrap::{LongWordPolicy, wrap_text};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
+use cpcap_analysis::messages::{join_truncated, numbered_name};
+use cpcap_base::limit::Limit;
+use cpcap_base::sanitize::escape_name;
+use cpcap_ops::table::MachineTypeDetails;
+
+use crate::wrap::{LongWordPolicy, wrap_text};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Longer lists of zones are abbreviated.
 const MAX_ZONES: usize = 6;

@@ -1,14 +1,15 @@
 //! Renders the result of `cpcap add machine-type`.
 
+use cpcap_analysis::messages::{join_truncated, pluralize, quoted_list};
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
+use cpcap_ops::add::machine_types::{MachineTypeAddition, NewMachineType};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{group_by_key, join_truncated, pluralize, quoted_list};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::node_setup::ACCELERATED_NETWORKING;
-use crate::ops::add::machine_types::{MachineTypeAddition, NewMachineType};
-use crate::output::views::add::SCHEMA_VERSION;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::views::add::SCHEMA_VERSION;
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// A sentence names about this many machine types.
 const NAMED_TYPES: usize = 6;
@@ -16,7 +17,7 @@ const NAMED_TYPES: usize = 6;
 /// The output of `cpcap add machine-type --format json`.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct NewMachineTypesReport<'a> {
+pub struct NewMachineTypesReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The selected profiles.
@@ -24,12 +25,12 @@ pub(crate) struct NewMachineTypesReport<'a> {
 }
 
 impl<'a> NewMachineTypesReport<'a> {
-    pub(crate) fn new(profiles: &'a [MachineTypeAddition]) -> Self {
+    pub fn new(profiles: &'a [MachineTypeAddition]) -> Self {
         Self { schema_version: SCHEMA_VERSION, profiles }
     }
 }
 
-pub(crate) fn build_document(addition: &MachineTypeAddition) -> Document {
+pub fn build_document(addition: &MachineTypeAddition) -> Document {
     let mut out = Document::default();
     let MachineTypeAddition { profile, added, .. } = addition;
     let file = &profile.file;
@@ -62,7 +63,7 @@ pub(crate) fn build_document(addition: &MachineTypeAddition) -> Document {
 }
 
 /// Says what the new types get, and what is left to do.
-pub(crate) fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
+pub fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
     let mut lines = Vec::new();
     for (images, names) in group_by_key(addition.added.iter().map(|new| (&new.images, &new.name))) {
         let subject =
@@ -96,7 +97,7 @@ pub(crate) fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
     lines
 }
 
-pub(crate) fn describe_edit(addition: &MachineTypeAddition) -> String {
+pub fn describe_edit(addition: &MachineTypeAddition) -> String {
     let names: Vec<_> = addition.added.iter().map(|new| &new.name).collect();
     let suffix = if names.len() == 1 { "" } else { "s" };
     format!("added machine type{suffix} {} to {}", name_types(&names), addition.profile)

@@ -2,32 +2,30 @@
 
 use std::cmp::Reverse;
 
-use crate::analysis::messages::{
-    format_date, group_by_key, join_truncated, pluralize, truncate_list,
-};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::natural::natural_all;
-use crate::base::sort::StableSort as _;
-use crate::ops::projects::{Difference, MachineTypes, ProjectStatus, ProjectSummary, Schedule};
-use crate::output::{DefinitionEntry, Document};
+use cpcap_analysis::messages::{format_date, join_truncated, pluralize, truncate_list};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::natural::natural_all;
+use cpcap_base::sort::StableSort as _;
+use cpcap_ops::projects::{Difference, MachineTypes, ProjectStatus, ProjectSummary, Schedule};
+
+use crate::{DefinitionEntry, Document};
 
 const MAX_GROUPS: usize = 6;
 const MAX_NAMES: usize = 2;
 const MAX_DIFFERENCES: usize = 4;
 
-impl ProjectStatus {
-    fn symbol(self, ascii: bool) -> &'static str {
-        match self {
-            Self::Fails if ascii => "x",
-            Self::Fails => "✗",
-            Self::PartlyFails => "!",
-            Self::Runs => "~",
-        }
+fn status_symbol(status: ProjectStatus, ascii: bool) -> &'static str {
+    match status {
+        ProjectStatus::Fails if ascii => "x",
+        ProjectStatus::Fails => "✗",
+        ProjectStatus::PartlyFails => "!",
+        ProjectStatus::Runs => "~",
     }
 }
 
 /// Appends a section for each parent.
-pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out: &mut Document) {
+pub fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out: &mut Document) {
     projects.stable_sort_by(|a, b| natural_all([&*a.parent, &*a.name], [&*b.parent, &*b.name]));
     for (parent, family) in group_by_key(projects.iter().map(|project| (&project.parent, project)))
     {
@@ -50,8 +48,10 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
                 truncate_list(differences.iter().map(describe_difference), MAX_DIFFERENCES, "and ");
             let text =
                 format!("{}: {}", join_truncated(names, MAX_NAMES, MAX_NAMES), clauses.join("; "));
-            entries
-                .push(DefinitionEntry::symbol(ProjectStatus::new(differences).symbol(ascii), text));
+            entries.push(DefinitionEntry::symbol(
+                status_symbol(ProjectStatus::new(differences), ascii),
+                text,
+            ));
         }
         for (status, counts) in group_by_key(
             omitted
@@ -64,7 +64,7 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
                 "pairs that do not run"
             };
             let text = format!("{} more with {subject}", counts.iter().sum::<usize>());
-            entries.push(DefinitionEntry::symbol(status.symbol(ascii), text));
+            entries.push(DefinitionEntry::symbol(status_symbol(status, ascii), text));
         }
         if !equal.is_empty() {
             let names =

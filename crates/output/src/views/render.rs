@@ -1,16 +1,16 @@
 //! Shows how a NamespacedCloudProfile differs from its parent, for `cpcap render`.
 
+use cpcap_analysis::messages::{self, pluralize};
+use cpcap_analysis::resolution::rendered::{ProviderConfigMerge, RenderedProfile};
+use cpcap_base::source::Sources;
+use cpcap_gardener::merge::{EntryOverride, FieldChange, OverrideKind, ProfileOverrides};
 use serde_json::Value as Json;
 
-use crate::analysis::messages::{self, pluralize};
-use crate::analysis::resolution::rendered::{ProviderConfigMerge, RenderedProfile};
-use crate::base::source::Sources;
-use crate::gardener::merge::{EntryOverride, FieldChange, OverrideKind, ProfileOverrides};
-use crate::output::findings::rendered::name;
-use crate::output::{Color, Document, StyledText, TextStyle};
+use crate::findings::rendered::name;
+use crate::{Color, Document, StyledText, TextStyle};
 
 /// Renders the differences as a tree.
-pub(crate) fn render_overrides(rendered: &RenderedProfile<'_, '_>, sources: &Sources) -> Document {
+pub fn render_overrides(rendered: &RenderedProfile<'_, '_>, sources: &Sources) -> Document {
     let mut writer = OverrideWriter::default();
     let changes = rendered.changes();
     writer.out.line([name(rendered.item, sources)]);

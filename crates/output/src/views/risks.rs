@@ -1,9 +1,9 @@
 //! The documentation of the risks, for `cpcap explain`.
 
-use crate::base::config::risk::RiskKind;
+use cpcap_base::config::risk::RiskKind;
 
 /// Returns the Markdown page of one risk.
-pub(crate) fn risk_page(kind: RiskKind) -> String {
+pub fn risk_page(kind: RiskKind) -> String {
     let name = kind.code();
     let summary = kind.summary();
     let advice = kind.advice();
@@ -35,7 +35,7 @@ check:
 }
 
 /// Returns a Markdown list of all risks.
-pub(crate) fn risk_index() -> String {
+pub fn risk_index() -> String {
     let mut page =
         "# Risks\n\nThe ways in which a change can harm a running Shoot, most severe first.\n\n"
             .to_owned();

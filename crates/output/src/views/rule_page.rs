@@ -8,7 +8,7 @@ use similar::TextDiff;
 const CONTEXT_LINES: usize = 2;
 
 /// Drops the targets of relative links, and shows each good example as a diff from the bad one.
-pub(crate) fn adapt_page(page: &str) -> String {
+pub fn adapt_page(page: &str) -> String {
     let mut out = String::new();
     let mut prose = String::new();
     let mut heading = "";

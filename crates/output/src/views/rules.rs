@@ -1,14 +1,14 @@
 //! The rule table of `cpcap rules`.
 
 use comfy_table::presets::ASCII_MARKDOWN;
+use cpcap_base::diagnostic::DiagnosticKind;
+use cpcap_base::finding::Severity;
+use cpcap_linter::rules::{Rule, find_diagnostic_kind};
+use cpcap_linter::rules::{RuleRole, role};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::Severity;
-use crate::linter::rules::{Rule, find_diagnostic_kind};
-use crate::linter::rules::{RuleRole, role};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -16,7 +16,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap rules --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct RuleList<'a> {
+pub struct RuleList<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The rules, by group.
@@ -41,7 +41,7 @@ struct JsonRule<'a> {
 }
 
 /// The rules as a table.
-pub(crate) fn render_table(rules: &[&Rule]) -> Document {
+pub fn render_table(rules: &[&Rule]) -> Document {
     let mut table =
         DocumentTable::new(["Rule", "Origin", "Severity", "Description"], ColumnWidths::Within);
     for rule in rules {
@@ -56,13 +56,13 @@ pub(crate) fn render_table(rules: &[&Rule]) -> Document {
 
 /// Returns one rule name per line.
 #[must_use]
-pub(crate) fn names(rules: &[&Rule]) -> String {
+pub fn names(rules: &[&Rule]) -> String {
     rules.iter().map(|rule| format!("{}\n", rule.name)).collect()
 }
 
 /// The rules as a Markdown table that links to their pages, relative to `docs/`.
 #[must_use]
-pub(crate) fn markdown(rules: &[&Rule]) -> String {
+pub fn markdown(rules: &[&Rule]) -> String {
     let mut table = comfy_table::Table::new();
     table.load_style(ASCII_MARKDOWN);
     table.set_header(["Rule", "Origin", "Severity", "Verdict", "Since", "Description"]);
@@ -95,7 +95,7 @@ fn name_verdict(rule: &Rule) -> &'static str {
 
 /// Builds the JSON output.
 #[must_use]
-pub(crate) fn json(rules: &[&'static Rule]) -> RuleList<'static> {
+pub fn json(rules: &[&'static Rule]) -> RuleList<'static> {
     let rules = rules.iter().map(|rule| JsonRule {
         name: rule.name,
         origin: rule.origin.as_str(),

@@ -2,20 +2,21 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
-use crate::analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
-use crate::base::grouping::group_by_key;
-use crate::output::{Color, Document, StyledText, TextStyle};
+use cpcap_analysis::messages::{join_with_and, pluralize, truncate_list};
+use cpcap_analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
+use cpcap_base::grouping::group_by_key;
+
+use crate::{Color, Document, StyledText, TextStyle};
 
 const MAX_SUBJECTS: usize = 4;
 const MAX_CAUSES: usize = 8;
 
-pub(crate) fn describe_error(error: &ProfileError) -> String {
+pub fn describe_error(error: &ProfileError) -> String {
     format!("{}:{}:{}: {}", error.file, error.line, error.column, error.message)
 }
 
 /// Returns one sentence for each cause, which is a rule and a field.
-pub(crate) fn describe_unknown(answers: &[UnknownAnswer]) -> Vec<String> {
+pub fn describe_unknown(answers: &[UnknownAnswer]) -> Vec<String> {
     let causes = group_by_key(
         answers.iter().map(|answer| ((answer.error.rule, &answer.error.pattern), answer)),
     );
@@ -58,7 +59,7 @@ pub(crate) fn write_unknown(answers: &[UnknownAnswer], out: &mut Document) {
     }
 }
 
-pub(crate) fn append_unknown(mut document: Document, answers: &[UnknownAnswer]) -> Document {
+pub fn append_unknown(mut document: Document, answers: &[UnknownAnswer]) -> Document {
     write_unknown(answers, &mut document);
     document
 }

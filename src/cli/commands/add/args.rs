@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use cpcap_input::flags::{CatalogArgs, ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use cpcap_input::values::{self, TimeArg};
 
 use crate::cli::edits::EditInputArgs;
-use crate::input::flags::{CatalogArgs, ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::input::values::{self, TimeArg};
 
 /// Add a version or machine types, or promote a version from preview.
 ///

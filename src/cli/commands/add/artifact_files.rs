@@ -3,12 +3,13 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use cpcap_base::encoding::decode_table;
+use cpcap_base::source::Source;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::inputs;
+use cpcap_ops::add::ArtifactTable;
+
 use super::args::{AddArgs, AddWhat};
-use crate::base::encoding::decode_table;
-use crate::base::source::Source;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs;
-use crate::ops::add::ArtifactTable;
 
 /// `paths` are the positional paths of the command.
 pub(super) fn read_artifacts(

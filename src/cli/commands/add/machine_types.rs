@@ -1,16 +1,17 @@
 //! `cpcap add machine-type`: adds machine types from a catalog.
 
+use cpcap_gardener::matching::NamePattern;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::runner::LoadedInputs;
+use cpcap_ops::add::machine_types::{MachineTypeRequest, NewMachineType, add_machine_types};
+use cpcap_ops::editing::{EditInputs, ProfileChoice};
+use cpcap_output::json;
+use cpcap_output::views::new_machine_types::{self, NewMachineTypesReport};
+
 use super::args::{AddArgs, AddFormat};
 use crate::cli::edits::PendingEdits;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
-use crate::gardener::matching::NamePattern;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::runner::LoadedInputs;
-use crate::ops::add::machine_types::{MachineTypeRequest, NewMachineType, add_machine_types};
-use crate::ops::editing::{EditInputs, ProfileChoice};
-use crate::output::json;
-use crate::output::views::new_machine_types::{self, NewMachineTypesReport};
 
 /// Fails for an option that only applies to versions.
 pub(super) fn reject_version_options(args: &AddArgs) -> CliResult<()> {

@@ -7,26 +7,27 @@ mod previous_stage;
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::{Landscape, parse_files};
-use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
-use crate::analysis::{Manifests, messages};
-use crate::base::model::lifecycle::Classification;
+use cpcap_analysis::landscape::{Landscape, parse_files};
+use cpcap_analysis::uses::{EntryKey, EntryKind, entry_title};
+use cpcap_analysis::{Manifests, messages};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::runner::{InputRequest, LoadedInputs};
+use cpcap_input::values;
+use cpcap_ops::add::{
+    AddError, AddOptions, AddRequest, Addition, ArtifactRemarks, ArtifactTable, EditInputs,
+    PreviousStage, RelatedChanges, add_version,
+};
+use cpcap_ops::editing::{EditError, EditTarget, ProfileFamilies, list_edit_targets};
+use cpcap_output::json;
+use cpcap_output::views::add::{AddReport, describe_problems};
+
 use crate::cli::edits::{
     EditCommand, PendingEdits, Refusals, ReportFormat, expiration_date, focus_inputs,
     landscape_policy,
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::runner::{InputRequest, LoadedInputs};
-use crate::input::values;
-use crate::ops::add::{
-    AddError, AddOptions, AddRequest, Addition, ArtifactRemarks, ArtifactTable, EditInputs,
-    PreviousStage, RelatedChanges, add_version,
-};
-use crate::ops::editing::{EditError, EditTarget, ProfileFamilies, list_edit_targets};
-use crate::output::json;
-use crate::output::views::add::{AddReport, describe_problems};
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 

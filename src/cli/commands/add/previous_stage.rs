@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::source::Sources;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::Sources;
+use cpcap_host::Io;
+use cpcap_input::flags::{InputArgs, STDIN, StoredArgs};
+use cpcap_input::runner::{InputRequest, LoadedInputs, Loader};
+
 use crate::cli::edits::landscape_policy;
-use crate::host::Io;
-use crate::input::flags::{InputArgs, STDIN, StoredArgs};
-use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 
 pub(super) struct StageFiles {
     pub name: String,

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use cpcap_input::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
+use cpcap_input::settings::args::SettingsArgs;
 
 use crate::cli::destination::{Destination, DestinationParser};
-use crate::input::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
-use crate::input::settings::args::SettingsArgs;
 
 /// Show what a branch does to running Shoots, before it is merged.
 ///

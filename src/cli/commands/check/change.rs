@@ -3,27 +3,28 @@
 use std::collections::HashSet;
 use std::path::Path;
 
+use cpcap_base::config::file::{Configuration, LandscapeConfig, NAME};
+use cpcap_base::progress::Step;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::changed_files::{ChangeReview, ChangedFile, Reach};
+use cpcap_host::paths::matches_patterns;
+use cpcap_host::{CliResult, Io};
+use cpcap_input::exports::ExportRequest;
+use cpcap_input::landscapes::{MovedTarget, Workspace};
+use cpcap_input::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
+use cpcap_input::reader::InputReader;
+use cpcap_input::repository::{FileTree, Repository, find_base};
+use cpcap_input::runner::{Loader, RevisionManifests};
+use cpcap_input::saved_reports::list_saved_reports;
+use cpcap_input::{baseline, inputs};
+use cpcap_ops::check::UnreadFile;
+use cpcap_ops::check::policy::{PolicyEdits, list_policy_changes};
+
 use super::args::{CheckArgs, CheckFormat};
 use super::exports::ExportComparison;
 use super::output;
-use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
-use crate::base::progress::Step;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
-use crate::compare::changed_files::{ChangeReview, ChangedFile, Reach};
-use crate::host::paths::matches_patterns;
-use crate::host::{CliResult, Io};
-use crate::input::exports::ExportRequest;
-use crate::input::landscapes::{MovedTarget, Workspace};
-use crate::input::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
-use crate::input::reader::InputReader;
-use crate::input::repository::{FileTree, Repository, find_base};
-use crate::input::runner::{Loader, RevisionManifests};
-use crate::input::saved_reports::list_saved_reports;
-use crate::input::{baseline, inputs};
-use crate::ops::check::UnreadFile;
-use crate::ops::check::policy::{PolicyEdits, list_policy_changes};
 
 pub(super) struct LoadedChange {
     pub revisions: RevisionManifests,

@@ -3,18 +3,15 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::landscape::export::{HEAD_BYTES, MAX_BYTES, decode_head, is_export};
+use cpcap_base::config::file::Configuration;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_compare::changed_files::PolicyChange;
+use cpcap_input::exports::{ExportOrigin, ExportPlan, ExportRequest, Precedence, is_documentation};
+use cpcap_input::landscapes::Workspace;
+use cpcap_input::repository::{Confinement, FileTree, is_manifest_name, split_path};
+use cpcap_input::{inputs, settings};
 use glob::{MatchOptions, Pattern};
-
-use crate::analysis::landscape::export::{HEAD_BYTES, MAX_BYTES, decode_head, is_export};
-use crate::base::config::file::Configuration;
-use crate::base::model::cursor::Spanned;
-use crate::compare::changed_files::PolicyChange;
-use crate::input::exports::{
-    ExportOrigin, ExportPlan, ExportRequest, Precedence, is_documentation,
-};
-use crate::input::landscapes::Workspace;
-use crate::input::repository::{Confinement, FileTree, is_manifest_name, split_path};
-use crate::input::{inputs, settings};
 
 /// What a change does to the exports that the check reads.
 #[derive(Default)]

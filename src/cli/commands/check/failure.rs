@@ -2,19 +2,20 @@
 
 use std::path::Path;
 
+use cpcap_base::config::file::NAME;
+use cpcap_base::source::{Place, Source, Sources};
+use cpcap_host::paths::identify_path;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::exports::split_landscape;
+use cpcap_input::inputs::{format_path, has_manifest_extension};
+use cpcap_input::landscapes::SourceError;
+use cpcap_input::saved_reports::is_saved_report;
+use cpcap_input::values::TimeArg;
+use cpcap_output::views::check::CheckReport;
+
 use super::args::{CheckArgs, CheckFormat};
 use super::output::write_report;
-use crate::base::config::file::NAME;
-use crate::base::source::{Place, Source, Sources};
 use crate::cli::destination::Destination;
-use crate::host::paths::identify_path;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::exports::split_landscape;
-use crate::input::inputs::{format_path, has_manifest_extension};
-use crate::input::landscapes::SourceError;
-use crate::input::saved_reports::is_saved_report;
-use crate::input::values::TimeArg;
-use crate::output::views::check::CheckReport;
 
 pub(super) fn report_failure(
     args: &CheckArgs,

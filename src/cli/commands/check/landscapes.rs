@@ -4,27 +4,29 @@ use std::collections::HashSet;
 use std::io;
 use std::path::PathBuf;
 
+use cpcap_base::config::Gates;
+use cpcap_base::config::file::{CheckPolicy, Configuration};
+use cpcap_base::model::time::Time;
+use cpcap_base::progress::Step;
+use cpcap_base::source::{Source, Sources};
+use cpcap_compare::changed_files::{ChangedFile, Definitions};
+use cpcap_compare::duplicates::{Duplicates, LandscapeDefinitions};
+use cpcap_compare::plan::ServerDryRun;
+use cpcap_compare::verdict::LandscapePolicy;
+use cpcap_gardener::flavor_map::comparison::EditTrust;
+use cpcap_host::paths::identify_path;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::reader::InputReader;
+use cpcap_input::runner::{LoadedInputs, Loader, RevisionManifests};
+use cpcap_input::settings;
+use cpcap_input::settings::server::{configure_server, selected_release};
+use cpcap_linter::lint::SearchBudget;
+use cpcap_ops::check::add_unsent_files;
+use cpcap_ops::check::mistakes::{LandscapeFiles, LandscapeMistakes, compare_landscapes};
+use cpcap_ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
+use cpcap_output::views::check::CheckReport;
+
 use super::args::CheckArgs;
-use crate::base::config::Gates;
-use crate::base::config::file::{CheckPolicy, Configuration};
-use crate::base::model::time::Time;
-use crate::base::progress::Step;
-use crate::base::source::{Source, Sources};
-use crate::compare::changed_files::{ChangedFile, Definitions};
-use crate::compare::duplicates::{Duplicates, LandscapeDefinitions};
-use crate::compare::plan::ServerDryRun;
-use crate::compare::verdict::LandscapePolicy;
-use crate::gardener::flavor_map::comparison::EditTrust;
-use crate::host::paths::identify_path;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::reader::InputReader;
-use crate::input::runner::{LoadedInputs, Loader, RevisionManifests};
-use crate::input::settings;
-use crate::input::settings::server::{configure_server, selected_release};
-use crate::linter::lint::SearchBudget;
-use crate::ops::check::mistakes::{LandscapeFiles, LandscapeMistakes, compare_landscapes};
-use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
-use crate::output::views::check::CheckReport;
 
 /// Checks the loaded landscapes against one set of exports.
 pub(super) struct LandscapeCheck<'a> {
@@ -118,7 +120,7 @@ impl LandscapeCheck<'_> {
             neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
             let mut assessment = findings.assess(&comparison, request, policy);
             if dry_run.is_some() {
-                assessment.add_unsent_files(self.unread_files);
+                add_unsent_files(&mut assessment, self.unread_files);
             }
             assessment.add_duplicates(duplicates);
             mistakes.add_to(&mut assessment, request);

@@ -7,14 +7,15 @@ mod failure;
 mod landscapes;
 mod output;
 
-use crate::base::config::file::NAME;
-use crate::base::coverage::CoverageGap;
-use crate::base::source::Source;
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::source::Source;
+use cpcap_compare::changed_files::PolicyChange;
+use cpcap_host::{CliError, CliResult, Exit, Io, memory};
+use cpcap_input::runner::{InputRequest, Loader};
+use cpcap_input::settings::LoadedConfig;
+
 use crate::cli::destination::{Destination, resolve_destinations};
-use crate::compare::changed_files::PolicyChange;
-use crate::host::{CliError, CliResult, Exit, Io, memory};
-use crate::input::runner::{InputRequest, Loader};
-use crate::input::settings::LoadedConfig;
 
 use args::{CheckArgs, CheckFormat};
 use change::LoadedChange;

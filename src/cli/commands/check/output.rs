@@ -3,21 +3,22 @@
 use std::io;
 use std::path::Path;
 
-use crate::base::limit::Limit;
-use crate::base::model::time::Time;
-use crate::base::source::{Source, Sources};
+use cpcap_base::limit::Limit;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_host::paths::identify_path;
+use cpcap_host::{CliError, CliResult, Io, disk};
+use cpcap_input::inputs::{format_path, has_manifest_extension};
+use cpcap_input::repository::{FileTree, SkippedFiles, is_manifest_name, walk_directory};
+use cpcap_output::findings::{self, FindingDisplayOptions, FindingFormat};
+use cpcap_output::json;
+use cpcap_output::pages::{self, ComparedInputs, ComparisonInfo};
+use cpcap_output::secrets::MaskedJson;
+use cpcap_output::views::check::CheckReport;
+use cpcap_output::views::diff::ReportExtent;
+
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
-use crate::host::paths::identify_path;
-use crate::host::{CliError, CliResult, Io, disk};
-use crate::input::inputs::{format_path, has_manifest_extension};
-use crate::input::repository::{FileTree, SkippedFiles, is_manifest_name, walk_directory};
-use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
-use crate::output::json;
-use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
-use crate::output::secrets::MaskedJson;
-use crate::output::views::check::CheckReport;
-use crate::output::views::diff::ReportExtent;
 
 /// Fails if an output file is a YAML file, or a JSON file of the base revision.
 pub(super) fn reject_overwriting_inputs(

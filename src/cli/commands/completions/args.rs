@@ -1,8 +1,7 @@
 //! The arguments of `cpcap completions`.
 
 use clap::{Args, ValueEnum};
-
-use crate::input::flags::IgnoredQuietArgs;
+use cpcap_input::flags::IgnoredQuietArgs;
 
 /// Print a shell completion script.
 ///

@@ -5,9 +5,9 @@ use std::io;
 
 use clap::Command;
 use clap_complete::engine;
+use cpcap_host::Io;
 
 use crate::cli::commands::completions::quoting::{quote_for_bash, remove_quotes};
-use crate::host::Io;
 
 /// A completion request whose words have been rejoined.
 #[derive(Debug, Default)]

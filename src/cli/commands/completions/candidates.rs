@@ -10,21 +10,21 @@ use clap_complete::engine::{
     ArgValueCandidates, ArgValueCompleter, CompletionCandidate, PathCompleter, ValueCompleter,
     possible_value_candidates,
 };
+use cpcap_base::config::GATES;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Severity;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::release::GardenerRelease;
+use cpcap_compare::verdict::DeniedKind;
+use cpcap_gardener::provider;
+use cpcap_host::Io;
+use cpcap_input::repository::ref_names;
+use cpcap_linter::rules;
+use cpcap_output::findings::FindingFormat;
+use cpcap_output::findings::codes::CODES;
 
-use crate::base::config::GATES;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Severity;
-use crate::base::model::lifecycle::Classification;
-use crate::base::release::GardenerRelease;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
-use crate::compare::verdict::DeniedKind;
-use crate::gardener::provider;
-use crate::host::Io;
-use crate::input::repository::ref_names;
-use crate::linter::rules;
-use crate::output::findings::FindingFormat;
-use crate::output::findings::codes::CODES;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
 pub(super) fn attach_candidates(
@@ -233,7 +233,7 @@ fn complete_gardener_versions() -> Vec<CompletionCandidate> {
 }
 
 fn complete_feature_gates() -> Vec<CompletionCandidate> {
-    crate::base::config::gate_names()
+    cpcap_base::config::gate_names()
         .flat_map(|gate| {
             ["true", "false"].map(|value| build_candidate(format!("{gate}={value}"), ""))
         })

@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use clap::{Arg, Command};
+use cpcap_base::model::time::Time;
+use cpcap_host::Io;
 
-use crate::base::model::time::Time;
 use crate::cli::commands::completions::quoting::remove_quotes;
-use crate::host::Io;
 
 /// A command line that is being completed.
 pub(super) struct CommandLine {

@@ -9,9 +9,9 @@ use std::path::Path;
 
 use clap::Command;
 use clap_complete::engine;
+use cpcap_host::Io;
 
 use crate::cli::commands::completions::quoting::is_plain;
-use crate::host::Io;
 
 const PROGRAM_NAME: &str = "kubectl_complete-cpcap";
 /// Directive: do not append a space.

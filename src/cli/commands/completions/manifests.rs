@@ -3,15 +3,16 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_host::Io;
+use cpcap_host::cutoff::with_cutoff;
+use cpcap_host::paths::identify_path;
+use cpcap_input::landscapes::{JobFilter, LandscapePart, load_parts, open_listed_tree};
+use cpcap_input::reader::InputReader;
+
 use super::command_line::CommandLine;
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::host::Io;
-use crate::host::cutoff::with_cutoff;
-use crate::host::paths::identify_path;
-use crate::input::landscapes::{JobFilter, LandscapePart, load_parts, open_listed_tree};
-use crate::input::reader::InputReader;
 
 /// How long all renderers together may take, because the user is waiting.
 const MAX_RENDER_TIME: Duration = Duration::from_secs(2);

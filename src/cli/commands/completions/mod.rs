@@ -16,8 +16,7 @@ use std::ffi::OsString;
 
 use clap::Command;
 use clap_complete::env::Shells;
-
-use crate::host::{CliResult, Exit, Io};
+use cpcap_host::{CliResult, Exit, Io};
 
 use args::CompletionsArgs;
 

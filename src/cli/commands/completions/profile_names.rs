@@ -7,21 +7,21 @@ use std::path::PathBuf;
 
 use clap::{Args, Command, FromArgMatches};
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::config::ProviderRules;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_gardener::matching::NamePattern;
+use cpcap_host::Io;
+use cpcap_input::exports::ExportSample;
+use cpcap_input::flags::InputArgs;
+use cpcap_input::reader::InputReader;
+use cpcap_input::runner::list_catalog_types;
 
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::config::ProviderRules;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::object::ObjectKind;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::manifests::{PROFILE_KINDS, read_manifests};
 use crate::cli::commands::completions::quoting::is_plain;
-use crate::gardener::matching::NamePattern;
-use crate::host::Io;
-use crate::input::exports::ExportSample;
-use crate::input::flags::InputArgs;
-use crate::input::reader::InputReader;
-use crate::input::runner::list_catalog_types;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;

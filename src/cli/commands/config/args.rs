@@ -1,9 +1,8 @@
 //! The arguments of `cpcap config`.
 
 use clap::{Args, ValueEnum};
-
-use crate::input::flags::ConfigFileArgs;
-use crate::input::settings::args::SettingsArgs;
+use cpcap_input::flags::ConfigFileArgs;
+use cpcap_input::settings::args::SettingsArgs;
 
 /// Show the effective configuration.
 ///

@@ -2,22 +2,21 @@
 
 pub(in crate::cli) mod args;
 
+use cpcap_base::config::file::{NAME, RuleChoice};
+use cpcap_base::config::{GATES, Gates};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
+use cpcap_base::sanitize;
+use cpcap_base::source::{Sources, Span};
+use cpcap_base::yaml::{self, AnnotationStep};
+use cpcap_host::{CliResult, Exit, Io};
+use cpcap_input::settings::args::SettingsArgs;
+use cpcap_input::settings::server::{configure_server, selected_release};
+use cpcap_input::settings::{self, LoadedConfig};
+use cpcap_output::views::config::{self as view, Origin};
 use serde_json::{Map, Value as Json, json};
-
-use crate::base::config::file::{NAME, RuleChoice};
-use crate::base::config::{GATES, Gates};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::Severity;
-use crate::base::model::cursor::Spanned;
-use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
-use crate::base::sanitize;
-use crate::base::source::{Sources, Span};
-use crate::base::yaml::{self, AnnotationStep};
-use crate::host::{CliResult, Exit, Io};
-use crate::input::settings::args::SettingsArgs;
-use crate::input::settings::server::{configure_server, selected_release};
-use crate::input::settings::{self, LoadedConfig};
-use crate::output::views::config::{self as view, Origin};
 
 use args::{ConfigArgs, ConfigFormat};
 

@@ -3,15 +3,14 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-
-use crate::base::limit::Limit;
-use crate::base::model::time::Time;
-use crate::compare::verdict::DeniedKind;
-use crate::input::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
-use crate::input::settings::args::GateArgs;
-use crate::input::values::{self, TimeArg};
-use crate::output::pages::{ComparedInputs, ComparisonInfo};
-use crate::output::views::diff::ReportExtent;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::time::Time;
+use cpcap_compare::verdict::DeniedKind;
+use cpcap_input::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
+use cpcap_input::settings::args::GateArgs;
+use cpcap_input::values::{self, TimeArg};
+use cpcap_output::pages::{ComparedInputs, ComparisonInfo};
+use cpcap_output::views::diff::ReportExtent;
 
 /// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;

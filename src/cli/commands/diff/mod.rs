@@ -5,19 +5,19 @@ mod revisions;
 
 use std::io;
 
-use crate::analysis::landscape::parse_files;
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::compare::plan::{ChangeState, ComparisonStorage, ParsedRevisions, compare_revisions};
-use crate::compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::host::{CliError, CliResult, Exit, Io, memory};
-use crate::input::input_errors;
-use crate::input::landscapes::LandscapeManifests;
-use crate::input::runner::{InputRequest, Loader, for_each_landscape, require_one_landscape};
-use crate::ops::maintain;
-use crate::output::pages;
-use crate::output::secrets::MaskedJson;
-use crate::output::views::diff::{ChangeReport, DiffReport};
+use cpcap_analysis::landscape::parse_files;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_compare::plan::{ChangeState, ComparisonStorage, ParsedRevisions, compare_revisions};
+use cpcap_compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
+use cpcap_host::{CliError, CliResult, Exit, Io, memory};
+use cpcap_input::input_errors;
+use cpcap_input::landscapes::LandscapeManifests;
+use cpcap_input::runner::{InputRequest, Loader, for_each_landscape, require_one_landscape};
+use cpcap_ops::maintain;
+use cpcap_output::pages;
+use cpcap_output::secrets::MaskedJson;
+use cpcap_output::views::diff::{ChangeReport, DiffReport};
 
 use args::{DiffArgs, DiffFormat};
 use revisions::DiffInputs;

@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::coverage::UNRENDERED;
-use crate::base::source::{FileId, GapEffect};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::coverage::UNRENDERED;
+use cpcap_base::source::{FileId, GapEffect};
+use cpcap_host::paths::{identify_path, normalize_path};
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::inputs::absolute_name;
+use cpcap_input::landscapes::{Workspace, has_hidden_input, is_overlay, list_possible_users};
+use cpcap_input::reader::InputReader;
+use cpcap_input::repository::{Commit, FileTree, Repository};
+use cpcap_input::runner::{ComparedPaths, Loader, RevisionManifests, describe_failed_build};
+
 use crate::cli::commands::diff::args::DiffArgs;
-use crate::host::paths::{identify_path, normalize_path};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs::absolute_name;
-use crate::input::landscapes::{Workspace, has_hidden_input, is_overlay, list_possible_users};
-use crate::input::reader::InputReader;
-use crate::input::repository::{Commit, FileTree, Repository};
-use crate::input::runner::{ComparedPaths, Loader, RevisionManifests, describe_failed_build};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {

@@ -1,8 +1,7 @@
 //! The arguments of `cpcap explain`.
 
 use clap::Args;
-
-use crate::input::flags::DisplayArgs;
+use cpcap_input::flags::DisplayArgs;
 
 /// Show the documentation of a lint rule, a risk or a code.
 ///

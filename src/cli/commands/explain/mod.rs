@@ -3,17 +3,18 @@
 
 pub(in crate::cli) mod args;
 
-use crate::base::config::risk::{RISK_NAMES, RiskKind};
+use cpcap_base::config::risk::{RISK_NAMES, RiskKind};
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_linter::rules;
+use cpcap_linter::rules::suggestions::did_you_mean;
+use cpcap_output::findings::codes::CODES;
+use cpcap_output::views::codes::{code_index, code_page, select_codes};
+use cpcap_output::views::risks::{risk_index, risk_page};
+use cpcap_output::views::rule_page::adapt_page;
+use cpcap_output::wrap::{LongWordPolicy, wrap_text};
+use cpcap_output::{Color, Document, StyledText, TerminalOptions, TextStyle};
+
 use crate::cli::commands::rules::args::{RulesArgs, RulesFormat};
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::linter::rules;
-use crate::linter::rules::suggestions::did_you_mean;
-use crate::output::findings::codes::CODES;
-use crate::output::views::codes::{code_index, code_page, select_codes};
-use crate::output::views::risks::{risk_index, risk_page};
-use crate::output::views::rule_page::adapt_page;
-use crate::output::wrap::{LongWordPolicy, wrap_text};
-use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};
 
 use args::ExplainArgs;
 
@@ -183,8 +184,9 @@ fn parse_blocks(page: &str) -> Vec<MarkdownBlock<'_>> {
 
 #[cfg(test)]
 mod tests {
+    use cpcap_output::TerminalOptions;
+
     use super::format_block;
-    use crate::output::TerminalOptions;
 
     fn render(text: &str) -> String {
         let width = 30;

@@ -4,11 +4,11 @@ pub(in crate::cli) mod args;
 
 use std::io;
 
-use crate::analysis::messages::{join_truncated, pluralize};
-use crate::base::config::file::NAME;
-use crate::host::disk;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::landscapes::{Proposal, propose_landscapes};
+use cpcap_analysis::messages::{join_truncated, pluralize};
+use cpcap_base::config::file::NAME;
+use cpcap_host::disk;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::landscapes::{Proposal, propose_landscapes};
 
 use args::InitArgs;
 

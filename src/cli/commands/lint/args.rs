@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args};
-
-use crate::base::release::GardenerRelease;
-use crate::cli::destination::{Destination, DestinationParser};
-use crate::input::flags::{
+use cpcap_base::release::GardenerRelease;
+use cpcap_input::flags::{
     ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
 };
-use crate::input::settings::args::SettingsArgs;
+use cpcap_input::settings::args::SettingsArgs;
+
+use crate::cli::destination::{Destination, DestinationParser};
 
 /// Validate manifests and find mistakes.
 ///
@@ -96,7 +96,7 @@ pub(in crate::cli) struct LintArgs {
     /// must change before the upgrade. Without this option, settings that block the next minor
     /// version are reported as notes. Gardener upgrades one minor version at a time, so the upgrade
     /// may take several steps.
-    #[arg(long, value_name = "VERSION", value_parser = crate::input::values::parse_kubernetes_target, help_heading = "Rules")]
+    #[arg(long, value_name = "VERSION", value_parser = cpcap_input::values::parse_kubernetes_target, help_heading = "Rules")]
     pub target_kubernetes: Option<u64>,
     /// Report what a Gardener upgrade would break.
     ///

@@ -1,16 +1,17 @@
 //! `--write-baseline`: records the findings, and keeps the entries that the run has not covered.
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::probes::list_data_files;
+use cpcap_base::config::baseline::BaselineFile;
+use cpcap_host::lock::EditLock;
+use cpcap_host::{CliError, CliResult, Exit, Io, disk};
+use cpcap_input::baseline;
+use cpcap_input::runner::LoadedInputs;
+use cpcap_linter::lint::LintOutcome;
+
 use super::args::LintArgs;
 use super::baseline_coverage::BaselineCoverage;
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::pluralize;
-use crate::analysis::probes::list_data_files;
-use crate::base::config::baseline::BaselineFile;
-use crate::host::lock::EditLock;
-use crate::host::{CliError, CliResult, Exit, Io, disk};
-use crate::input::baseline;
-use crate::input::runner::LoadedInputs;
-use crate::linter::lint::LintOutcome;
 
 /// Records the findings in the baseline, unless some input was unreadable.
 pub(super) fn write_baseline(

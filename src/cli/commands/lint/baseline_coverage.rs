@@ -3,16 +3,17 @@
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::probes::{list_data_files, list_renderer_inputs};
+use cpcap_base::config::baseline::BaselineEntry;
+use cpcap_base::config::file::{LandscapeConfig, ManifestSource};
+use cpcap_base::source::FileId;
+use cpcap_host::paths::{identify_path, normalize_path};
+use cpcap_input::baseline::relative_input_names;
+use cpcap_input::runner::LoadedInputs;
+use cpcap_linter::lint::Implications;
+use cpcap_linter::rules::{self, Rule, RuleCheck};
+
 use super::args::LintArgs;
-use crate::analysis::probes::{list_data_files, list_renderer_inputs};
-use crate::base::config::baseline::BaselineEntry;
-use crate::base::config::file::{LandscapeConfig, ManifestSource};
-use crate::base::source::FileId;
-use crate::host::paths::{identify_path, normalize_path};
-use crate::input::baseline::relative_input_names;
-use crate::input::runner::LoadedInputs;
-use crate::linter::lint::Implications;
-use crate::linter::rules::{self, Rule, RuleCheck};
 
 pub(super) struct BaselineCoverage<'a> {
     landscapes: &'a [LoadedInputs<'a>],

@@ -9,27 +9,28 @@ mod upgrade;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::base::config::Settings;
-use crate::base::finding::Severity;
-use crate::base::limit::Limit;
-use crate::base::progress::Step;
-use crate::base::source::Sources;
-use crate::base::yaml;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::Severity;
+use cpcap_base::limit::Limit;
+use cpcap_base::progress::Step;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml;
+use cpcap_host::{CliError, CliResult, Exit, Io, disk, memory};
+use cpcap_input::baseline::configured_path;
+use cpcap_input::flags::OperationArg;
+use cpcap_input::inputs::has_manifest_extension;
+use cpcap_input::landscapes::SourceError;
+use cpcap_input::runner::{self, InputRequest, LoadedInputs};
+use cpcap_input::saved_reports::is_saved_report;
+use cpcap_input::{input_errors, settings};
+use cpcap_linter::lint::{LintOutcome, SearchBudget, move_to_origins};
+use cpcap_ops::lint::fix::FixJob;
+use cpcap_ops::lint::{LintJob, fixable_files, lint_landscape};
+use cpcap_output::findings::{self, FindingDisplayOptions, FindingFormat};
+
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::edits::{EditOutcome, NO_FILES_CHANGED};
 use crate::cli::fixes::{self, LandscapeFixes, VerifiedFixes};
-use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
-use crate::input::baseline::configured_path;
-use crate::input::flags::OperationArg;
-use crate::input::inputs::has_manifest_extension;
-use crate::input::landscapes::SourceError;
-use crate::input::runner::{self, InputRequest, LoadedInputs};
-use crate::input::saved_reports::is_saved_report;
-use crate::input::{input_errors, settings};
-use crate::linter::lint::{LintOutcome, SearchBudget, move_to_origins};
-use crate::ops::lint::fix::FixJob;
-use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
-use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 
 use args::LintArgs;
 
@@ -72,7 +73,7 @@ fn report_render_failure(
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let Some(causes) = SourceError::take_causes(error) else { return Ok(()) };
-    let mut outcome = LintOutcome { findings: causes.findings, ..LintOutcome::default() };
+    let mut outcome = LintOutcome::with_findings(causes.findings);
     outcome.files = outcome.findings.iter().map(|finding| finding.place.file).collect();
     outcome.recount();
     // The run has stopped before it knew all of its inputs, so any manifest may be one.

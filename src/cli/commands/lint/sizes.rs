@@ -1,12 +1,12 @@
 //! Prints the size of each profile, for `--verbose`.
 
-use crate::analysis::landscape::{Landscape, parse_files};
-use crate::analysis::messages::describe_object;
-use crate::base::sanitize::escape_line;
-use crate::host::Io;
-use crate::input::runner::LoadedInputs;
-use crate::linter::rules::size::{describe_size, estimate_size};
-use crate::output::runner_commands::escape_runner_commands;
+use cpcap_analysis::landscape::{Landscape, parse_files};
+use cpcap_analysis::messages::describe_object;
+use cpcap_base::sanitize::escape_line;
+use cpcap_host::Io;
+use cpcap_input::runner::LoadedInputs;
+use cpcap_linter::rules::size::{describe_size, estimate_size};
+use cpcap_output::runner_commands::escape_runner_commands;
 
 pub(super) fn print_sizes(loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
     let sources = &loaded.sources;

@@ -1,11 +1,12 @@
 //! Builds the settings for `--target-gardener`.
 
+use cpcap_base::config::Settings;
+use cpcap_base::release::GardenerRelease;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::runner::LoadedInputs;
+use cpcap_ops::lint::UpgradeTarget;
+
 use super::args::LintArgs;
-use crate::base::config::Settings;
-use crate::base::release::GardenerRelease;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::runner::LoadedInputs;
-use crate::ops::lint::UpgradeTarget;
 
 /// Returns the sources and settings of a landscape after its upgrade to `target`.
 pub(super) fn configure_target(

@@ -3,14 +3,14 @@
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
+use cpcap_input::flags::{
+    ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
+};
+use cpcap_input::settings::args::ReleaseArgs;
+use cpcap_input::values::{self, TimeArg};
 
 use crate::cli::commands::retire::args::GroupBy;
 use crate::cli::shoot_selection::ShootArgs;
-use crate::input::flags::{
-    ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
-};
-use crate::input::settings::args::ReleaseArgs;
-use crate::input::values::{self, TimeArg};
 
 /// Simulate automatic and forced Shoot upgrades.
 ///

@@ -6,17 +6,18 @@ mod notes;
 mod output;
 mod period;
 
-use crate::analysis::Snapshot;
-use crate::analysis::resolution::prepared::UnresolvedShoot;
-use crate::base::config::Settings;
-use crate::base::model::time::Time;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::resolution::prepared::UnresolvedShoot;
+use cpcap_base::config::Settings;
+use cpcap_base::model::time::Time;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::input_errors;
+use cpcap_input::runner::{CommandSubject, InputRequest};
+use cpcap_linter::lint::ValidatedProfiles;
+use cpcap_ops::maintain::{self, ForecastOptions, MaintenanceForecast, ShootForecast};
+
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::input_errors;
-use crate::input::runner::{CommandSubject, InputRequest};
-use crate::linter::lint::ValidatedProfiles;
-use crate::ops::maintain::{self, ForecastOptions, MaintenanceForecast, ShootForecast};
 
 use args::{MaintainArgs, MaintainFormat};
 use mode::MaintainMode;

@@ -1,11 +1,12 @@
 //! Decides what `cpcap maintain` forecasts.
 
+use cpcap_analysis::landscape::Landscape;
+use cpcap_host::{CliResult, Io};
+use cpcap_input::input_errors;
+use cpcap_input::reader::InputReader;
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+
 use super::args::MaintainArgs;
-use crate::analysis::landscape::Landscape;
-use crate::host::{CliResult, Io};
-use crate::input::input_errors;
-use crate::input::reader::InputReader;
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 /// What the command does for one landscape.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,16 +2,18 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::messages;
+use cpcap_analysis::namesakes::{advise_key, find_unknown_key, find_unmatched_shoots};
+use cpcap_analysis::uses::has_pending_entries;
+use cpcap_base::grouping::group_by_key;
+use cpcap_host::Io;
+use cpcap_input::runner::LoadedInputs;
+use cpcap_ops::maintain::MaintenanceForecast;
+use cpcap_ops::maintain::SimulatedShoot;
+
 use super::args::MaintainArgs;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::messages;
-use crate::analysis::namesakes::{advise_key, find_unknown_key, find_unmatched_shoots};
-use crate::analysis::uses::has_pending_entries;
-use crate::host::Io;
-use crate::input::runner::LoadedInputs;
-use crate::ops::maintain::MaintenanceForecast;
-use crate::ops::maintain::SimulatedShoot;
 
 pub(super) fn warn_about_context_shoots(
     args: &MaintainArgs,
@@ -34,7 +36,7 @@ pub(super) fn warn_about_unmatched_shoots(snapshot: &Snapshot<'_>, io: &mut Io<'
     let unmatched = find_unmatched_shoots(snapshot.input, snapshot.context, &[], snapshot.sources);
     let manifests = unmatched.iter().map(|shoot| shoot.manifest);
     let manifests = manifests.map(|manifest| (find_unknown_key(manifest), manifest));
-    for (key, shoots) in messages::group_by_key(manifests) {
+    for (key, shoots) in group_by_key(manifests) {
         let names = shoots.iter().map(|shoot| messages::describe_object(shoot));
         io.complain(&format!(
             "warning: without the {key}, cpcap cannot match {} with the live Shoots, so the \

@@ -2,20 +2,22 @@
 
 use std::io;
 
+use cpcap_analysis::landscape::Landscape;
+use cpcap_analysis::profile_errors::AnswerKind;
+use cpcap_analysis::projects::Projects;
+use cpcap_analysis::uses::collect_in_full;
+use cpcap_host::Io;
+use cpcap_input::flags::DisplayArgs;
+use cpcap_ops::maintain::{MaintenanceForecast, build_calendars};
+use cpcap_output::pages::{self, MaintainPageOptions};
+use cpcap_output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
+use cpcap_output::views::maintain::{render_markdown, render_text};
+use cpcap_output::views::unknown::append_unknown;
+
 use super::MaintainCommand;
 use super::args::MaintainFormat;
 use super::period::Period;
-use crate::analysis::landscape::Landscape;
-use crate::analysis::profile_errors::AnswerKind;
-use crate::analysis::projects::Projects;
-use crate::analysis::uses::collect_in_full;
 use crate::cli::commands::retire::args::GroupBy;
-use crate::host::Io;
-use crate::input::flags::DisplayArgs;
-use crate::ops::maintain::{MaintenanceForecast, build_calendars};
-use crate::output::pages::{self, MaintainPageOptions};
-use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
-use crate::output::views::unknown::append_unknown;
 
 impl MaintainCommand<'_, '_> {
     /// Renders the HTML report, with a calendar for each profile.
@@ -98,12 +100,12 @@ impl MaintainCommand<'_, '_> {
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
             MaintainFormat::Table => {
-                io.render(with_unknown(report.text(shoots, args.explain)), quiet, color)
+                io.render(with_unknown(render_text(report, shoots, args.explain)), quiet, color)
             }
             MaintainFormat::Html => self.render_page(forecast),
-            MaintainFormat::Markdown => {
-                with_unknown(report.markdown(shoots)).in_landscape(self.snapshot.sources).markdown()
-            }
+            MaintainFormat::Markdown => with_unknown(render_markdown(report, shoots))
+                .in_landscape(self.snapshot.sources)
+                .markdown(),
             MaintainFormat::Csv
                 if forecast.shoots.is_empty()
                     && unknown.iter().all(|answer| answer.kind != AnswerKind::Shoot) =>

@@ -1,9 +1,10 @@
 //! The time that `cpcap maintain` covers.
 
+use cpcap_base::model::time::Time;
+use cpcap_host::{CliError, CliResult};
+use cpcap_input::values::TimeArg;
+
 use super::args::MaintainArgs;
-use crate::base::model::time::Time;
-use crate::host::{CliError, CliResult};
-use crate::input::values::TimeArg;
 
 #[derive(Clone, Copy)]
 pub(super) struct Period {

@@ -1,8 +1,7 @@
 //! The arguments of `cpcap man`.
 
 use clap::Args;
-
-use crate::input::flags::IgnoredQuietArgs;
+use cpcap_input::flags::IgnoredQuietArgs;
 
 /// Print a man page.
 #[derive(Debug, Args)]

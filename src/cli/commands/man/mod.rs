@@ -3,9 +3,8 @@
 pub(in crate::cli) mod args;
 
 use clap::Command;
-
-use crate::base::model::spelling;
-use crate::host::{CliError, CliResult, Exit, Io};
+use cpcap_base::model::spelling;
+use cpcap_host::{CliError, CliResult, Exit, Io};
 
 use args::ManArgs;
 

@@ -1,25 +1,26 @@
 //! Answers the query for each profile, in a form that outlives its merge.
 
-use super::args::MatchFormat;
-use super::output_options::OutputOptions;
-use crate::analysis::messages::artifacts;
-use crate::analysis::profile_errors::{ProfileError, UnknownAnswer};
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::cli::problems::ProblemReporter;
-use crate::gardener::matching::{QueriedKind, ResolvedQuery};
-use crate::linter::lint::ValidatedProfiles;
-use crate::ops::match_::{
+use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::profile_errors::{ProfileError, UnknownAnswer};
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
+use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::matching::{QueriedKind, ResolvedQuery};
+use cpcap_linter::lint::ValidatedProfiles;
+use cpcap_ops::match_::{
     MappedResult, MatchOptions, MatchResult, MatchVerdict, NameLookup, ProfileMatch,
     find_fatal_error, find_unreadable_field,
 };
-use crate::ops::projects::{
+use cpcap_ops::projects::{
     ProjectSummary, RequestedEntries, ShownParents, summarize_bastion, summarize_project,
 };
-use crate::output::Document;
-use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews, QuietLines};
+use cpcap_output::Document;
+use cpcap_output::views::match_::{self as view, MatchDisplayOptions, ProfileViews, QuietLines};
+
+use super::args::MatchFormat;
+use super::output_options::OutputOptions;
+use crate::cli::problems::ProblemReporter;
 
 /// The query for one landscape.
 pub(super) struct MatchRun<'r, 'a> {

@@ -3,14 +3,13 @@
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
-
-use crate::gardener::matching::{NamePattern, Query, VersionPattern};
-use crate::input::flags::{
+use cpcap_gardener::matching::{NamePattern, Query, VersionPattern};
+use cpcap_input::flags::{
     CatalogArgs, ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs,
     ProviderArgs,
 };
-use crate::input::settings::args::ReleaseArgs;
-use crate::input::values::ImageSelector;
+use cpcap_input::settings::args::ReleaseArgs;
+use cpcap_input::values::ImageSelector;
 
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...

@@ -9,12 +9,13 @@ mod output;
 mod output_options;
 mod profiles;
 
-use crate::analysis::Snapshot;
+use cpcap_analysis::Snapshot;
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use cpcap_ops::match_::{HardwareSplit, MatchOptions, MatchVerdict};
+
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::gardener::capability::WorkerRequirements;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::ops::match_::{HardwareSplit, MatchOptions, MatchVerdict};
 
 use answers::MatchRun;
 use args::{MatchArgs, MatchFormat};

@@ -2,17 +2,18 @@
 
 use std::io;
 
+use cpcap_analysis::profile_errors::ErrorScope;
+use cpcap_analysis::resolution::effective_profile::ProfileObjects;
+use cpcap_host::Io;
+use cpcap_ops::match_::{MatchError, MatchVerdict, ProfileMatch, require_known_names};
+use cpcap_output::Document;
+use cpcap_output::profile_order::order_parents_first;
+use cpcap_output::views::match_::{self as view, ProfileViews};
+use cpcap_output::views::projects::write_projects;
+use cpcap_output::views::unknown::describe_error;
+
 use super::answers::{MatchRun, ProfileAnswer, QueriedProfile};
 use super::args::MatchFormat;
-use crate::analysis::profile_errors::ErrorScope;
-use crate::analysis::resolution::effective_profile::ProfileObjects;
-use crate::host::Io;
-use crate::ops::match_::{MatchError, MatchVerdict, ProfileMatch, require_known_names};
-use crate::output::Document;
-use crate::output::profile_order::order_parents_first;
-use crate::output::views::match_::{self as view, ProfileViews};
-use crate::output::views::projects::write_projects;
-use crate::output::views::unknown::describe_error;
 
 /// Says what the profiles cannot show. Returns `false` if a requested name is in none of them.
 pub(super) fn check_requested_names<'a>(

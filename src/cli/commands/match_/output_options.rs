@@ -1,9 +1,10 @@
 //! The options of `cpcap match` that decide how its answers are shown.
 
+use cpcap_host::Io;
+use cpcap_input::flags::DisplayArgs;
+use cpcap_output::views::match_::MatchDisplayOptions;
+
 use super::args::MatchFormat;
-use crate::host::Io;
-use crate::input::flags::DisplayArgs;
-use crate::output::views::match_::MatchDisplayOptions;
 
 #[derive(Clone, Copy)]
 pub(super) struct OutputOptions {

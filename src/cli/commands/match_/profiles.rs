@@ -2,27 +2,28 @@
 
 use std::path::PathBuf;
 
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use cpcap_analysis::resolution::effective_profile::{MissingParent, ProfileObjects};
+use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_base::config::Settings;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::FileId;
+use cpcap_gardener::matching::Matcher;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::input_errors;
+use cpcap_input::inputs::has_manifest_extension;
+use cpcap_input::profile_selection::ProfileSelection;
+use cpcap_input::runner::LoadedInputs;
+use cpcap_input::values::ImageSelector;
+use cpcap_linter::lint::ValidatedProfiles;
+use cpcap_ops::match_::{COMPATIBILITY_FIELDS, MatchOptions};
+
 use super::MatchCommand;
 use super::args::MatchArgs;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::resolution::effective_profile::{MissingParent, ProfileObjects};
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::config::Settings;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::base::source::FileId;
 use crate::cli::problems::ProblemReporter;
-use crate::gardener::matching::Matcher;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::input_errors;
-use crate::input::inputs::has_manifest_extension;
-use crate::input::profile_selection::ProfileSelection;
-use crate::input::runner::LoadedInputs;
-use crate::input::values::ImageSelector;
-use crate::linter::lint::ValidatedProfiles;
-use crate::ops::match_::{COMPATIBILITY_FIELDS, MatchOptions};
 
 /// The environment variable that provides the default for `--profile`.
 const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";

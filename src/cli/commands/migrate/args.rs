@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{ArgAction, Args, ValueEnum};
+use cpcap_input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use cpcap_ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment, MigrationStep};
 
 use crate::cli::edits::EditInputArgs;
-use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment, MigrationStep};
 
 /// Migrate profiles to machine capabilities, or add a capability.
 ///

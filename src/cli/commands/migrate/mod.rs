@@ -4,18 +4,19 @@ pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
 
-use crate::base::source::Source;
-use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
-use crate::cli::problems::{AnalysisCommand, check_before_editing};
-use crate::cli::shoots;
-use crate::edit::KeptComments;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::runner::{InputRequest, LoadedInputs};
-use crate::ops::migrate::{
+use cpcap_base::source::Source;
+use cpcap_edit::KeptComments;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::runner::{InputRequest, LoadedInputs};
+use cpcap_ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
     list_unsupported_profiles, plan_migration, review_progress,
 };
-use crate::output::views::migrate as view;
+use cpcap_output::views::migrate as view;
+
+use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
+use crate::cli::problems::{AnalysisCommand, check_before_editing};
+use crate::cli::shoots;
 
 use args::{MigrateArgs, MigrateFormat};
 

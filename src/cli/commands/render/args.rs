@@ -3,11 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-
-use crate::analysis::resolution::rendered::RenderShape;
-use crate::input::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
-use crate::input::flags::{InputArgs, ProviderArgs};
-use crate::input::settings::args::GateArgs;
+use cpcap_analysis::resolution::rendered::RenderShape;
+use cpcap_input::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
+use cpcap_input::flags::{InputArgs, ProviderArgs};
+use cpcap_input::settings::args::GateArgs;
 
 /// Merge NamespacedCloudProfiles with their parents.
 ///

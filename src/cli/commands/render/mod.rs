@@ -5,33 +5,34 @@ pub(in crate::cli) mod args;
 use std::collections::BTreeMap;
 use std::io;
 
-use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
-use crate::analysis::landscape::{DecodedObject, parse_files};
-use crate::analysis::messages;
-use crate::analysis::resolution::effective_profile::ProfileObjects;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::resolution::rendered::{
+use cpcap_analysis::landscape::pairing::{ObjectId, StoredObjects};
+use cpcap_analysis::landscape::{DecodedObject, parse_files};
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::effective_profile::ProfileObjects;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::resolution::rendered::{
     ProviderConfigMerge, RenderError, RenderedProfile, render_sharing,
 };
-use crate::analysis::{Manifests, Snapshot, Uncertainty};
-use crate::base::config::Preview;
-use crate::base::config::Settings;
-use crate::base::finding::{Finding, Origin, Severity, Subject};
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::spelling;
-use crate::base::progress::{Count, Step};
-use crate::base::source::FileId;
-use crate::base::yaml::NodeId;
+use cpcap_analysis::{Manifests, Snapshot, Uncertainty};
+use cpcap_base::config::Preview;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::{Finding, Origin, Severity, Subject};
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::spelling;
+use cpcap_base::progress::{Count, Step};
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::NodeId;
+use cpcap_gardener::merge::DroppedVersions;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::input_errors;
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use cpcap_linter::lint::{LintOutcome, LintRequest, describe_uncertainty};
+use cpcap_output::findings::rendered::{self as report, RenderOutput};
+use cpcap_output::shared_values::{DataFormat, SharedValues};
+use cpcap_output::views::render;
+
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::gardener::merge::DroppedVersions;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::input_errors;
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::linter::lint::{LintOutcome, LintRequest, describe_uncertainty};
-use crate::output::findings::rendered::{self as report, RenderOutput};
-use crate::output::shared_values::{DataFormat, SharedValues};
-use crate::output::views::render;
 
 use args::{RenderArgs, RenderFormat};
 

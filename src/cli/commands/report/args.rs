@@ -3,9 +3,8 @@
 use std::path::PathBuf;
 
 use clap::Args;
-
-use crate::input::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
-use crate::input::settings::args::SettingsArgs;
+use cpcap_input::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
+use cpcap_input::settings::args::SettingsArgs;
 
 /// Generate an HTML report for a set of profiles.
 ///

@@ -4,31 +4,32 @@ pub(in crate::cli) mod args;
 mod site;
 mod validation_gaps;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::messages::pluralize;
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
-use crate::analysis::resolution::parents::ParentIndex;
-use crate::analysis::{Snapshot, Uncertainty};
-use crate::apply::StoredForms;
-use crate::base::config::{Preview, Settings};
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::repository::Confinement;
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::input::settings;
-use crate::linter::lint::{describe_uncertainty, validate_profiles};
-use crate::linter::rules::design::catalog_mismatch;
-use crate::ops::maintain::build_calendar;
-use crate::ops::table::{TableFilters, TableKind, TableSubject};
-use crate::output::findings::summary;
-use crate::output::pages::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_apply::StoredForms;
+use cpcap_base::config::{Preview, Settings};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::repository::Confinement;
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use cpcap_input::settings;
+use cpcap_linter::lint::{describe_uncertainty, validate_profiles};
+use cpcap_linter::rules::design::catalog_mismatch;
+use cpcap_ops::maintain::build_calendar;
+use cpcap_ops::table::{TableFilters, TableKind, TableSubject};
+use cpcap_output::findings::summary;
+use cpcap_output::pages::{
     INDEX, ProfilePage, ProfilePageOptions, ReportedProfile, Site, name_pages,
 };
-use crate::output::views::unknown::describe_error;
+use cpcap_output::views::unknown::describe_error;
+
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 
 use args::ReportArgs;
 use validation_gaps::find_gaps;

@@ -6,8 +6,8 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
-use crate::host::disk::{self, describe_io_error, is_temporary_file};
-use crate::host::{CliError, CliResult};
+use cpcap_host::disk::{self, describe_io_error, is_temporary_file};
+use cpcap_host::{CliError, CliResult};
 
 const MANIFEST_FILE: &str = ".cpcap-report";
 /// Identifies the manifest. Changing it would make existing reports unrecognisable.

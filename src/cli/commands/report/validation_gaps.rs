@@ -1,17 +1,17 @@
 //! Determines which parts of a profile could not be validated.
 
-use crate::analysis::Uncertainty;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{self, artifacts};
-use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::extension;
-use crate::analysis::resolution::parents::ParentIndex;
-use crate::base::source::{Place, Sources};
-use crate::gardener::provider;
-use crate::input::input_errors;
-use crate::linter::lint::describe_uncertainty;
-use crate::output::views::unknown::describe_error;
+use cpcap_analysis::Uncertainty;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{self, artifacts};
+use cpcap_analysis::profile_errors::ProfileErrors;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::extension;
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::source::{Place, Sources};
+use cpcap_gardener::provider;
+use cpcap_input::input_errors;
+use cpcap_linter::lint::describe_uncertainty;
+use cpcap_output::views::unknown::describe_error;
 
 /// Messages about the parts of a profile that were not validated.
 #[derive(Debug, Default)]

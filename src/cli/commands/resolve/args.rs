@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-
-use crate::cli::shoot_selection::ShootArgs;
-use crate::input::flags::{
+use cpcap_input::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
     ProviderArgs,
 };
-use crate::input::settings::args::GateArgs;
+use cpcap_input::settings::args::GateArgs;
+
+use crate::cli::shoot_selection::ShootArgs;
 
 /// Show Shoots after defaulting.
 ///

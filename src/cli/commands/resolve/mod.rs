@@ -4,19 +4,20 @@ pub(in crate::cli) mod args;
 
 use std::io;
 
-use crate::analysis::Snapshot;
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::base::config::Settings;
-use crate::base::model::time::Time;
-use crate::base::pool::Pool;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_base::config::Settings;
+use cpcap_base::model::time::Time;
+use cpcap_base::pool::Pool;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::flags::DisplayArgs;
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use cpcap_ops::resolve::{AdmissionResult, ResolvedFleet, ResolvedShoot, resolve_fleet};
+use cpcap_output::views::resolve as view;
+use cpcap_output::views::unknown::append_unknown;
+
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::flags::DisplayArgs;
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::ops::resolve::{AdmissionResult, ResolvedFleet, ResolvedShoot, resolve_fleet};
-use crate::output::views::resolve as view;
-use crate::output::views::unknown::append_unknown;
 
 use args::{ResolveArgs, ResolveFormat};
 

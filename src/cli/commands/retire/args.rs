@@ -1,10 +1,10 @@
 //! The arguments of `cpcap retire`.
 
 use clap::{Args, ValueEnum};
+use cpcap_input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use cpcap_input::values::{self, TimeArg};
 
 use crate::cli::edits::EditInputArgs;
-use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::input::values::{self, TimeArg};
 
 /// Deprecate and remove a version, machine type or capability.
 ///

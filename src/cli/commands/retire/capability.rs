@@ -1,16 +1,17 @@
 //! `cpcap retire capability`: plans the removal of a capability or value, and makes it if nothing needs it.
 
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::runner::LoadedInputs;
+use cpcap_ops::editing::{EditInputs, ProfileChoice};
+use cpcap_ops::retire::capability::{RetiredCapability, plan_capability_retirement};
+use cpcap_output::json;
+use cpcap_output::views::retire::capability::{CapabilityReport, CapabilityView};
+
 use super::args::{RetireArgs, RetireFormat};
 use super::render_document;
 use crate::cli::edits::PendingEdits;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::runner::LoadedInputs;
-use crate::ops::editing::{EditInputs, ProfileChoice};
-use crate::ops::retire::capability::{RetiredCapability, plan_capability_retirement};
-use crate::output::json;
-use crate::output::views::retire::capability::{CapabilityReport, CapabilityView};
 
 /// Fails for an option that only applies to versions and machine types.
 pub(super) fn reject_entry_options(args: &RetireArgs) -> CliResult<()> {

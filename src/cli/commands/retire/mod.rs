@@ -5,32 +5,33 @@ mod capability;
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::messages;
-use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
-use crate::base::model::time::Time;
-use crate::base::shell::quote_path_argument;
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::{EntryKey, EntryKind, entry_title};
+use cpcap_base::model::time::Time;
+use cpcap_base::shell::quote_path_argument;
+use cpcap_compare::verdict::Assessment;
+use cpcap_gardener::matching::NamePattern;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::runner::{InputRequest, LoadedInputs};
+use cpcap_input::values::{self, TimeArg};
+use cpcap_ops::editing::{EditTarget, list_edit_targets};
+use cpcap_ops::retire::capability::RetiredCapability;
+use cpcap_ops::retire::{
+    AffectedShoots, DEFAULT_NOTICE_SECONDS, EditInputs, PlanOutcome, RetireRequest, Retirement,
+    plan_retirements,
+};
+use cpcap_output::views::retire::{
+    Notifications, PlanGroups, RetireReport, describe_unbootable_targets,
+};
+use cpcap_output::views::unknown::describe_unknown;
+use cpcap_output::{Document, json};
+
 use crate::cli::edits::{
     EditCommand, PendingEdits, Refusals, ReportFormat, expiration_date, focus_inputs,
     landscape_policy,
 };
 use crate::cli::problems::{AnalysisCommand, check_and_read};
 use crate::cli::shoots;
-use crate::compare::verdict::Assessment;
-use crate::gardener::matching::NamePattern;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::runner::{InputRequest, LoadedInputs};
-use crate::input::values::{self, TimeArg};
-use crate::ops::editing::{EditTarget, list_edit_targets};
-use crate::ops::retire::capability::RetiredCapability;
-use crate::ops::retire::{
-    AffectedShoots, DEFAULT_NOTICE_SECONDS, EditInputs, PlanOutcome, RetireRequest, Retirement,
-    plan_retirements,
-};
-use crate::output::views::retire::{
-    Notifications, PlanGroups, RetireReport, describe_unbootable_targets,
-};
-use crate::output::views::unknown::describe_unknown;
-use crate::output::{Document, json};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
 

@@ -1,9 +1,8 @@
 //! The arguments of `cpcap rules`.
 
 use clap::{Args, ValueEnum};
-
-use crate::input::flags::DisplayArgs;
-use crate::input::values;
+use cpcap_input::flags::DisplayArgs;
+use cpcap_input::values;
 
 /// List the lint rules.
 #[derive(Debug, Args)]

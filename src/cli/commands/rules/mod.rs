@@ -2,10 +2,10 @@
 
 pub(in crate::cli) mod args;
 
-use crate::host::{CliResult, Exit, Io};
-use crate::linter::rules::{self, Rule};
-use crate::output::TerminalOptions;
-use crate::output::views;
+use cpcap_host::{CliResult, Exit, Io};
+use cpcap_linter::rules::{self, Rule};
+use cpcap_output::TerminalOptions;
+use cpcap_output::views;
 
 use args::{RulesArgs, RulesFormat};
 
@@ -13,7 +13,7 @@ pub(in crate::cli) fn run(args: &RulesArgs, io: &mut Io<'_>) -> CliResult {
     let wanted = |rule: &&'static Rule| {
         args.rules.is_empty()
             || args.rules.iter().any(|selector| {
-                crate::base::config::selector_specificity(selector, rule.name).is_some()
+                cpcap_base::config::selector_specificity(selector, rule.name).is_some()
             })
     };
     let rules: Vec<&'static Rule> = rules::all().filter(wanted).collect();

@@ -2,9 +2,8 @@
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, ValueEnum};
-
-use crate::input::flags::IgnoredQuietArgs;
-use crate::output::schemas;
+use cpcap_input::flags::IgnoredQuietArgs;
+use cpcap_output::schemas;
 
 /// Print a JSON Schema for manifests, output or configuration.
 ///

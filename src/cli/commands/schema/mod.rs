@@ -3,15 +3,14 @@
 pub(in crate::cli) mod args;
 
 use clap::ValueEnum;
+use cpcap_base::config::baseline::BaselineFile;
+use cpcap_base::config::file::Schema;
+use cpcap_host::{CliResult, Exit, Io};
+use cpcap_linter::rules;
+use cpcap_output::findings::JsonReport;
+use cpcap_output::{schemas, views};
 use schemars::generate::SchemaSettings;
 use schemars::transform::{RecursiveTransform, Transform};
-
-use crate::base::config::baseline::BaselineFile;
-use crate::base::config::file::Schema;
-use crate::host::{CliResult, Exit, Io};
-use crate::linter::rules;
-use crate::output::findings::JsonReport;
-use crate::output::{schemas, views};
 
 use args::{OutputSchema, SchemaArgs};
 

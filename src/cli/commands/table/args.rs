@@ -4,16 +4,15 @@ use std::path::PathBuf;
 
 use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum};
-
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::matching::{NamePattern, VersionPattern};
-use crate::input::flags::{
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::capability::ARCHITECTURES;
+use cpcap_gardener::matching::{NamePattern, VersionPattern};
+use cpcap_input::flags::{
     CatalogArgs, ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
 };
-use crate::input::settings::args::ReleaseArgs;
-use crate::input::values::{self, ImageSelector};
-use crate::ops::table::{TableFilters, TableKind};
+use cpcap_input::settings::args::ReleaseArgs;
+use cpcap_input::values::{self, ImageSelector};
+use cpcap_ops::table::{TableFilters, TableKind};
 
 /// Show a compatibility or availability matrix.
 ///

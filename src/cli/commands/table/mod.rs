@@ -5,31 +5,32 @@ pub(crate) mod args;
 use std::collections::HashSet;
 use std::io;
 
-use crate::analysis::Snapshot;
-use crate::analysis::messages::replaced_flavors::describe_replaced_flavors;
-use crate::analysis::messages::suggestion::format_suggestion;
-use crate::analysis::messages::variants::suggest_migration;
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::messages::replaced_flavors::describe_replaced_flavors;
+use cpcap_analysis::messages::suggestion::format_suggestion;
+use cpcap_analysis::messages::variants::suggest_migration;
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileName, ProfileObjects,
 };
-use crate::base::config::Preview;
-use crate::base::model::time::Time;
-use crate::base::source::Sources;
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
-use crate::gardener::matching::NamePattern;
-use crate::host::{CliError, CliResult, Exit, Io};
-use crate::input::input_errors;
-use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::ops::projects::{ProjectSummary, ShownParents};
-use crate::ops::table::{
+use cpcap_base::config::Preview;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Sources;
+use cpcap_gardener::matching::NamePattern;
+use cpcap_host::{CliError, CliResult, Exit, Io};
+use cpcap_input::input_errors;
+use cpcap_input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
+use cpcap_ops::projects::{ProjectSummary, ShownParents};
+use cpcap_ops::table::{
     self, FilterableNames, ProfileTable, TableFailure, TableRegion, TableRequest, TableStyle,
     TableSubject, describe_unmatched_filters,
 };
-use crate::output::pages::{self, PageFrame, ProfilePage};
-use crate::output::profile_order::order_parents_first;
-use crate::output::views::projects::write_projects;
-use crate::output::views::table::{self as view, TableDisplayOptions};
+use cpcap_output::pages::{self, PageFrame, ProfilePage};
+use cpcap_output::profile_order::order_parents_first;
+use cpcap_output::views::projects::write_projects;
+use cpcap_output::views::table::{self as view, TableDisplayOptions};
+
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 
 use args::{MatrixFormat, TableArgs};
 

@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use cpcap_input::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
+use cpcap_input::settings::args::ReleaseArgs;
+use cpcap_input::values::parse_capability_value;
+use cpcap_output::views::uses::UsageFilter;
 
 use crate::cli::shoot_selection::ShootArgs;
-use crate::input::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
-use crate::input::settings::args::ReleaseArgs;
-use crate::input::values::parse_capability_value;
-use crate::output::views::uses::UsageFilter;
 
 /// Show which Shoots use each version and machine type.
 ///

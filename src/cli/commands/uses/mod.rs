@@ -5,20 +5,21 @@ pub(crate) mod args;
 use std::collections::HashSet;
 use std::io;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::pool_images::PoolImages;
-use crate::analysis::pool_images::filter::{PoolFilter, UndecidedPools};
-use crate::analysis::resolution::effective_profile::first_unreadable_field;
-use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::uses::{ProfileUses, UsageIndex};
-use crate::analysis::{Snapshot, Uncertainty, messages};
-use crate::base::config::Preview;
-use crate::base::model::path::FieldPath;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::pool_images::PoolImages;
+use cpcap_analysis::pool_images::filter::{PoolFilter, UndecidedPools};
+use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
+use cpcap_analysis::resolution::references::shoots_near;
+use cpcap_analysis::uses::{ProfileUses, UsageIndex};
+use cpcap_analysis::{Snapshot, Uncertainty, messages};
+use cpcap_base::config::Preview;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::matching::NamePattern;
+use cpcap_host::{CliError, CliResult, Exit, Io, memory};
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use cpcap_output::views::uses::{self, UsesView};
+
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
-use crate::gardener::matching::NamePattern;
-use crate::host::{CliError, CliResult, Exit, Io, memory};
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::output::views::uses::{self, UsesView};
 
 use args::{UsesArgs, UsesFormat};
 

@@ -3,11 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-
-use crate::input::flags::{DisplayArgs, InputArgs, ProfileArgs};
-use crate::input::settings::args::ReleaseArgs;
-use crate::input::values;
-use crate::output::views::verbs::RbacSubject;
+use cpcap_input::flags::{DisplayArgs, InputArgs, ProfileArgs};
+use cpcap_input::settings::args::ReleaseArgs;
+use cpcap_input::values;
+use cpcap_output::views::verbs::RbacSubject;
 
 /// Show the RBAC verbs required for NamespacedCloudProfiles.
 ///

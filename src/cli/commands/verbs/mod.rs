@@ -2,18 +2,19 @@
 
 pub(in crate::cli) mod args;
 
-use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
-use crate::analysis::landscape::parse_files;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::Preview;
+use cpcap_analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
+use cpcap_analysis::landscape::parse_files;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::Preview;
+use cpcap_gardener::merge;
+use cpcap_host::{CliResult, Exit, Io, memory};
+use cpcap_input::input_errors;
+use cpcap_input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use cpcap_output::json;
+use cpcap_output::views::verbs::{self as table, RbacSubject, RequiredVerbs};
+
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::gardener::merge;
-use crate::host::{CliResult, Exit, Io, memory};
-use crate::input::input_errors;
-use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::output::json;
-use crate::output::views::verbs::{self as table, RbacSubject, RequiredVerbs};
 
 use args::{VerbsArgs, VerbsFormat};
 

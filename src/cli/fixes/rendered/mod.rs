@@ -11,14 +11,15 @@ mod versions;
 use std::collections::btree_map::Entry;
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::source_map::SourceFix;
+use cpcap_base::source::FileId;
+use cpcap_edit::{FileTexts, KeptComments, Transfer, first_difference};
+use cpcap_host::CliResult;
+use cpcap_input::landscapes::{RenderedLandscape, name_manifest};
+
 use super::unfixed::{SideEffect, UnfixedField};
 use super::users::{AllowedChanges, FixUsers};
-use crate::analysis::source_map::SourceFix;
-use crate::base::source::FileId;
 use crate::cli::edits::verifier::EditedLandscape;
-use crate::edit::{FileTexts, KeptComments, Transfer, first_difference};
-use crate::host::CliResult;
-use crate::input::landscapes::{RenderedLandscape, name_manifest};
 
 /// A rendered manifest with fixes.
 pub(super) struct FixTarget<'a> {

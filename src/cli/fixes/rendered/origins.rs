@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::source_map::{SourceFix, compare_sources};
+use cpcap_base::finding::Edit;
+use cpcap_base::line_diff::follow_line;
+use cpcap_base::source::{FileId, Place, Source, Span};
+use cpcap_edit::{FileTexts, SourceEdit, first_difference};
+
 use super::proposals::Proposal;
 use super::{FixTarget, SourceEditor};
-use crate::analysis::source_map::{SourceFix, compare_sources};
-use crate::base::finding::Edit;
-use crate::base::line_diff::follow_line;
-use crate::base::source::{FileId, Place, Source, Span};
 use crate::cli::fixes::unfixed::UnfixedField;
-use crate::edit::{FileTexts, SourceEdit, first_difference};
 
 impl SourceEditor<'_> {
     /// Replaces the keys and values that the findings of `targets` show.

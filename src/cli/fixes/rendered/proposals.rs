@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::sort::StableSort as _;
+use cpcap_edit::{SourceEdit, apply_source_edits};
+use cpcap_input::landscapes::RenderedLandscape;
+
 use super::SourceEditor;
-use crate::base::sort::StableSort as _;
 use crate::cli::fixes::unfixed::SideEffect;
 use crate::cli::fixes::users::AllowedChanges;
-use crate::edit::{SourceEdit, apply_source_edits};
-use crate::input::landscapes::RenderedLandscape;
 
 /// Edits that are made together, and the numbers of what they are meant to achieve.
 pub(super) struct Proposal {

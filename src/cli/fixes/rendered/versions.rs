@@ -5,13 +5,14 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::FileId;
+use cpcap_edit::{SourceEdit, ValueOrigin, changed_paths, replaced_paths};
+use cpcap_input::landscapes::RenderedLandscape;
+
 use super::proposals::Proposal;
 use super::{FixTarget, SourceEditor};
-use crate::base::sort::StableSort as _;
-use crate::base::source::FileId;
 use crate::cli::fixes::unfixed::{SideEffect, UnfixedField};
-use crate::edit::{SourceEdit, ValueOrigin, changed_paths, replaced_paths};
-use crate::input::landscapes::RenderedLandscape;
 
 /// The number of origins or overrides that are tried for one version.
 const MAX_ATTEMPTS: usize = 16;

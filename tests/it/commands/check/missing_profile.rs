@@ -10,7 +10,7 @@ const SHOOT: &str = include_str!("../../../../testdata/cases/check/hazards/web.y
 
 /// The Shoot, with the optional fields that a profile can restrict, and some that it cannot.
 fn shoot() -> Value {
-    let tree = &cpcap::internal::base::yaml::read(SHOOT)[0].tree;
+    let tree = &cpcap_base::yaml::read(SHOOT)[0].tree;
     let mut shoot = tree.to_json(tree.root().unwrap());
     let kubelet = json!({
         "maxPods": 20,

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use cpcap::internal::base::yaml;
+use cpcap_base::yaml;
 use regex::{Captures, Regex};
 use serde_json::{Value, json};
 

@@ -50,11 +50,7 @@ fn plant(mut rng: Rng, revision: u8) -> Value {
 }
 
 fn write_yaml(value: &Value, indentation: usize, is_flow: bool) -> String {
-    let text = if is_flow {
-        value.to_string()
-    } else {
-        cpcap::internal::base::yaml::write(value).unwrap()
-    };
+    let text = if is_flow { value.to_string() } else { cpcap_base::yaml::write(value).unwrap() };
     text.lines().map(|line| format!("{:indentation$}{line}\n", "")).collect()
 }
 
@@ -115,10 +111,7 @@ fn damage(text: &str, rng: &mut Rng) -> String {
             _ => format!("{line}: x"),
         };
         let damaged = lines.join("\n") + "\n";
-        if !cpcap::internal::base::yaml::read(&damaged)
-            .iter()
-            .all(cpcap::internal::base::yaml::YamlDocument::readable)
-        {
+        if !cpcap_base::yaml::read(&damaged).iter().all(cpcap_base::yaml::YamlDocument::readable) {
             return damaged;
         }
     }

@@ -1,6 +1,6 @@
 //! A new warning decides the verdict by what its rule declares, and never by its wording.
 
-use cpcap::internal::base::finding::Severity;
+use cpcap_base::finding::Severity;
 use serde_json::Value;
 
 use super::commit;
@@ -8,8 +8,7 @@ use crate::common::Dir;
 
 /// The first manifest on the page of each warning, which is a bad example.
 fn list_examples() -> Vec<(&'static str, &'static str)> {
-    let warnings =
-        cpcap::internal::linter::rules::all().filter(|rule| rule.severity == Severity::Warning);
+    let warnings = cpcap_linter::rules::all().filter(|rule| rule.severity == Severity::Warning);
     warnings
         .filter_map(|rule| {
             let (_, rest) = rule.docs.split_once("## Bad")?.1.split_once("```yaml\n")?;

@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use crate::common::Dir;
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::internal::analysis::resolution::effective_profile::EffectiveProfile;
-use cpcap::internal::analysis::resolution::parents::ParentIndex;
-use cpcap::internal::base::config::ProviderRules;
-use cpcap::internal::base::model::cloudprofile::Capabilities;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::gardener::capability::SelectionOutcome;
-use cpcap::internal::gardener::matching::Matcher;
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::config::ProviderRules;
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::matching::Matcher;
 use serde_json::Value;
 
 /// Capabilities: values by name.
@@ -226,7 +226,7 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
         texts.sort();
         texts.join(with)
     };
-    let values = |all: &[cpcap::internal::base::model::cursor::Spanned<&str>]| {
+    let values = |all: &[cpcap_base::model::cursor::Spanned<&str>]| {
         sorted(all.iter().map(|value| value.value.to_owned()).collect(), "|")
     };
     sorted(
@@ -780,7 +780,7 @@ fn comments_and_key_order_are_not_changes() {
     let mut rng = fastrand::Rng::with_seed(14);
     for _ in 0..30 {
         let text = Model::new(&mut rng).text();
-        let documents = cpcap::internal::base::yaml::read(&text);
+        let documents = cpcap_base::yaml::read(&text);
         let json = documents[0].tree.to_json(documents[0].tree.root().unwrap());
         let mut other = String::new();
         shuffled(&json, &mut rng, &mut other);
@@ -821,7 +821,7 @@ fn public_files_do_not_differ_from_themselves() {
             }
             assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "✓ No changes\n"), "{name}");
             compared += 1;
-            let documents = cpcap::internal::base::yaml::read(&text);
+            let documents = cpcap_base::yaml::read(&text);
             if let [document] = &documents[..]
                 && !document.problems.iter().any(|problem| problem.kind.rejects())
             {

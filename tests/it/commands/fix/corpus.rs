@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use cpcap::internal::base::config::{ProviderRules, Settings};
-use cpcap::internal::base::model::time::Time;
+use cpcap_base::config::{ProviderRules, Settings};
+use cpcap_base::model::time::Time;
 use serde_json::Value;
 
 use crate::commands::fix::property::{Case, assert_fix_properties};

@@ -1,7 +1,7 @@
 //! A fix produces the same object in every YAML style, and preserves the style.
 
-use cpcap::internal::base::yaml;
-use cpcap::internal::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+use cpcap_base::yaml;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 use serde_json::Value;
 
 use crate::commands::fix::property::{Case, assert_fix_properties};

@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap::internal::base::finding::{Finding, Origin};
-use cpcap::internal::base::yaml;
-use cpcap::internal::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
+use cpcap_base::finding::{Finding, Origin};
+use cpcap_base::yaml;
+use cpcap_base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
 
 /// The differences between two files that the fixed findings do not explain.
 pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! Opt-in fixes that correct misspelt names or apply the replacement suggested in the help.
 
-use cpcap::internal::base::finding::Severity;
-use cpcap::internal::base::source::FileId;
+use cpcap_base::finding::Severity;
+use cpcap_base::source::FileId;
 
 use super::fixed;
 
@@ -207,7 +207,7 @@ fn makes_the_defaulted_pool_architecture_explicit() {
         with("        type: m5.large\n        architecture: amd64\n", "        type: graviton\n");
     let text = text.replace(", unavailableMachineTypes: [graviton]", "");
     let settings = super::settings();
-    let settings = cpcap::internal::base::config::Settings { level: Severity::Note, ..settings };
+    let settings = cpcap_base::config::Settings { level: Severity::Note, ..settings };
     let (done, _) = super::run(&text, false, &settings);
     assert_eq!(
         done.sources.get(FileId(0)).text(),

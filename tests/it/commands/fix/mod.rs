@@ -12,13 +12,13 @@ mod shared_sources;
 
 use std::collections::BTreeSet;
 
-use cpcap::internal::analysis::landscape::InputFile;
-use cpcap::internal::base::config::{Gates, Settings};
-use cpcap::internal::base::finding::{Finding, Severity};
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{FileId, Source, Sources};
-use cpcap::internal::linter::lint::lint;
-use cpcap::internal::ops::lint::fix::{FixJob, FixResult, fix};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::{Gates, Settings};
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_linter::lint::lint;
+use cpcap_ops::lint::fix::{FixJob, FixResult, fix};
 
 use crate::common::Dir;
 

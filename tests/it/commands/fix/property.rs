@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use cpcap::internal::analysis::landscape::InputFile;
-use cpcap::internal::base::config::Settings;
-use cpcap::internal::base::finding::{Finding, Severity};
-use cpcap::internal::base::source::{FileId, Source, Sources};
-use cpcap::internal::linter::lint::lint_with_context;
-use cpcap::internal::ops::lint::fix::{FixJob, Patch, fix};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Settings;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_linter::lint::lint_with_context;
+use cpcap_ops::lint::fix::{FixJob, Patch, fix};
 
 use crate::commands::fix::meaning;
 

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use cpcap::internal::base::yaml;
-use cpcap::internal::cli::Exit;
+use cpcap::cli::Exit;
+use cpcap_base::yaml;
 use fastrand::Rng;
 use serde_json::{Value, json};
 

@@ -23,7 +23,7 @@ fn with_axes<'a>(before: &[&'a str], after: &[&'a str]) -> Vec<&'a str> {
 
 /// A machine type's values for a capability.
 fn values_of(text: &str, machine_type: &str, axis: &str) -> Option<Vec<String>> {
-    let documents = cpcap::internal::base::yaml::read(text);
+    let documents = cpcap_base::yaml::read(text);
     let tree = &documents[0].tree;
     let object = tree.to_json(tree.root().unwrap());
     let types = object["spec"]["machineTypes"].as_array().unwrap();
@@ -111,9 +111,9 @@ fn every_stage_with_additional_capabilities_is_a_valid_update() {
             dir.write("before.yaml", after);
         }
         let last = text_of(&dir, "after.yaml");
-        let for_stages = cpcap::internal::base::yaml::read(&last);
-        let at_once = cpcap::internal::base::yaml::read(&whole.stdout);
-        let json = |document: &[cpcap::internal::base::yaml::YamlDocument<'_>]| {
+        let for_stages = cpcap_base::yaml::read(&last);
+        let at_once = cpcap_base::yaml::read(&whole.stdout);
+        let json = |document: &[cpcap_base::yaml::YamlDocument<'_>]| {
             let tree = &document[0].tree;
             tree.to_json(tree.root().unwrap())
         };
@@ -245,7 +245,7 @@ fn reports_optional_fields() {
         let findings = ran.stderr.contains("optional: `capabilityFlavors`");
         assert_eq!(findings, provider != "local", "{provider}: {}", ran.stderr);
         // Omitting these flavors results in the same stored object.
-        let documents = cpcap::internal::base::yaml::read(&ran.stdout);
+        let documents = cpcap_base::yaml::read(&ran.stdout);
         let tree = &documents[0].tree;
         let mut object = tree.to_json(tree.root().unwrap());
         for image in object["spec"]["machineImages"].as_array_mut().unwrap() {

@@ -1,6 +1,6 @@
 //! The items of a `List` are migrated like separate documents, and the text around them is kept.
 
-use cpcap::internal::base::yaml;
+use cpcap_base::yaml;
 use serde_json::{Value, json};
 
 use super::{aws, code};

@@ -11,13 +11,13 @@ use std::fmt::Write;
 use std::fs;
 
 use crate::common::{Dir, Ran, root};
-use cpcap::internal::analysis::landscape::{InputFile, Landscape, parse_files};
-use cpcap::internal::analysis::resolution::effective_profile::EffectiveProfile;
-use cpcap::internal::analysis::resolution::parents::ParentIndex;
-use cpcap::internal::base::config::{ProviderRules, Settings};
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::source::{Source, Sources};
-use cpcap::internal::ops::migrate::{FileRevision, MigrationVerification, VerificationRequest};
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::config::{ProviderRules, Settings};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_ops::migrate::{FileRevision, MigrationVerification, VerificationRequest};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
 pub(super) const PROVIDERS: [&str; 8] =
@@ -794,7 +794,7 @@ fn cannot_verify_a_missing_document() {
             united: &[],
             users: &[],
         };
-        cpcap::internal::ops::migrate::prove(&request, &settings)
+        cpcap_ops::migrate::prove(&request, &settings)
     };
     assert!(prove(&old, 0).is_some_and(|verification| verification.compared > 0 && verification.with_artifact > 0));
     assert!(prove(&old, 1).is_none());
@@ -818,7 +818,7 @@ fn cannot_verify_a_missing_document() {
 fn json_stays_json() {
     let old = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n");
-    let tree = &cpcap::internal::base::yaml::read(&old)[0].tree;
+    let tree = &cpcap_base::yaml::read(&old)[0].tree;
     let value = tree.to_json(tree.root().unwrap());
     for text in [value.to_string(), serde_json::to_string_pretty(&value).unwrap()] {
         let dir = Dir::with(&[("profile.json", text.as_str())]);

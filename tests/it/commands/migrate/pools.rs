@@ -133,7 +133,7 @@ fn reports_unverified_shoots() {
 /// This applies even if the pool was previously rejected in new Shoots.
 #[test]
 fn a_different_image_is_not_a_repair() {
-    use cpcap::internal::ops::migrate::{PoolChange, PoolImageResult};
+    use cpcap_ops::migrate::{PoolChange, PoolImageResult};
     let got = |artifact: Result<&str, &str>, is_rejected| PoolImageResult {
         image: "linux".to_owned(),
         version: "1.0.0".to_owned(),

@@ -12,7 +12,7 @@ const GEN2: [&str; 3] = ["--suggested=generation", "--set", "generation=gen1:sma
 
 fn example_profile(provider: &str) -> Value {
     let yaml = legacy_profile(provider);
-    let documents = cpcap::internal::base::yaml::read(&yaml);
+    let documents = cpcap_base::yaml::read(&yaml);
     let tree = &documents[0].tree;
     tree.to_json(tree.root().unwrap())
 }
@@ -50,7 +50,7 @@ fn with_version(profile: &mut Value, version: &str) {
 }
 
 fn yaml(profile: &Value) -> String {
-    cpcap::internal::base::yaml::write(profile).unwrap()
+    cpcap_base::yaml::write(profile).unwrap()
 }
 
 fn find_artifact(

@@ -20,7 +20,7 @@ const KINDS: &[&str] = &[
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn every_command_with_html_output_is_covered() {
     use clap::CommandFactory as _;
-    let cpcap = cpcap::internal::cli::Cli::command();
+    let cpcap = cpcap::cli::Cli::command();
     let with_pages = cpcap.get_subcommands().filter(|command| {
         command
             .get_arguments()

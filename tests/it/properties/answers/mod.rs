@@ -33,7 +33,7 @@ struct Cell {
 /// Returns the output as one line, and whether the command succeeds.
 fn run(dir: &Dir, command: &str) -> (String, bool) {
     let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
-    (join_lines(&(ran.stdout + &ran.stderr)), ran.exit == cpcap::internal::cli::Exit::Success)
+    (join_lines(&(ran.stdout + &ran.stderr)), ran.exit == cpcap::cli::Exit::Success)
 }
 
 fn join_lines(output: &str) -> String {

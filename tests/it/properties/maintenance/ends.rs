@@ -4,17 +4,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use cpcap::internal::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::model::version::Version;
-use cpcap::internal::base::yaml;
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::maintenance::{
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml;
+use cpcap_gardener::effective;
+use cpcap_gardener::maintenance::{
     AutoUpdate, CandidateExclusion, Cluster, MaintainedPool, Maintenance, Outcome, PoolImage,
     StuckOn, UpdateFailure, just_after,
 };
-use cpcap::internal::gardener::matching::Matcher;
+use cpcap_gardener::matching::Matcher;
 
 use super::for_each_case;
 
@@ -76,10 +76,7 @@ fn window<'t>(
         container_runtimes: Vec::new(),
         in_place,
         kubernetes: None,
-        demand: cpcap::internal::gardener::capability::WorkerRequirements {
-            in_place,
-            ..Default::default()
-        },
+        demand: cpcap_gardener::capability::WorkerRequirements { in_place, ..Default::default() },
     };
     let cluster = cluster(kubernetes, vec![pool.clone()]);
     let step = maintenance.images(&cluster, at).unwrap().remove(0);
@@ -117,7 +114,7 @@ fn a_pool_without_an_upgrade_path_fails_maintenance() {
                 container_runtimes: Vec::new(),
                 in_place: *in_place,
                 kubernetes: None,
-                demand: cpcap::internal::gardener::capability::WorkerRequirements {
+                demand: cpcap_gardener::capability::WorkerRequirements {
                     in_place: *in_place,
                     ..Default::default()
                 },
@@ -133,7 +130,7 @@ fn a_pool_without_an_upgrade_path_fails_maintenance() {
 /// Simulates a window for every possible pool.
 #[test]
 fn expiration_analysis_matches_individual_windows() {
-    use cpcap::internal::base::model::lifecycle::Classification;
+    use cpcap_base::model::lifecycle::Classification;
     let seen = std::cell::Cell::new([0; 3]);
     let count = |at: usize| {
         let mut all = seen.get();
@@ -344,7 +341,7 @@ fn thousands_of_versions_that_are_deprecated() {
 /// Compares the profile-wide analysis of updates to deprecated versions with simulated windows.
 #[test]
 fn withdrawn_versions_match_individual_windows() {
-    use cpcap::internal::base::model::lifecycle::Classification;
+    use cpcap_base::model::lifecycle::Classification;
     // Pools by machine type and Kubernetes version, and whether any is not updated in place.
     #[derive(Default)]
     struct Pools<'t>(BTreeSet<usize>, BTreeSet<&'t str>, bool);

@@ -7,17 +7,17 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use super::corpus::targets::objects::settle;
-use cpcap::internal::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use cpcap::internal::base::model::cursor::Cursor;
-use cpcap::internal::base::model::shoot::Shoot;
-use cpcap::internal::base::model::time::Time;
-use cpcap::internal::base::model::version::Version;
-use cpcap::internal::base::yaml;
-use cpcap::internal::gardener::effective;
-use cpcap::internal::gardener::maintenance::{
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml;
+use cpcap_gardener::effective;
+use cpcap_gardener::maintenance::{
     Cluster, Maintenance, Outcome, PlanCache, UpdateMethod, just_after,
 };
-use cpcap::internal::gardener::matching::Matcher;
+use cpcap_gardener::matching::Matcher;
 use fastrand::Rng;
 
 const RUNS: u64 = 400;

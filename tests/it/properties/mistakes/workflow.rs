@@ -138,13 +138,7 @@ fn a_hook_without_the_renderer_passes_and_says_what_it_skipped() {
         let dir = layout.create();
         let arguments = [&["lint"], &HOOK[..], &[layout.file(), "shoot.yaml"]].concat();
         let ran = dir.run_with(&arguments, "", &[("PATH", dir.path().to_str().unwrap())]);
-        assert_eq!(
-            ran.exit,
-            cpcap::internal::cli::Exit::Success,
-            "{layout:?}: {}{}",
-            ran.stdout,
-            ran.stderr
-        );
+        assert_eq!(ran.exit, cpcap::cli::Exit::Success, "{layout:?}: {}{}", ran.stdout, ran.stderr);
         assert!(
             ran.stderr.contains(&format!("skipped the objects of {}", layout.file())),
             "{}",

@@ -415,7 +415,7 @@ fn the_action_installs_a_release_only_if_its_checksum_matches() {
 fn the_action_builds_without_a_release_and_caches_by_source() {
     let dir = directory(&ci_pages());
     mock_installers(&dir);
-    for name in ["Cargo.toml", "Cargo.lock", "src/main.rs", "docs/rule.md"] {
+    for name in ["Cargo.toml", "Cargo.lock", "src/main.rs", "crates/lib.rs", "docs/rule.md"] {
         dir.write(&format!("the action/{name}"), name);
     }
     let cache_key = |version| {

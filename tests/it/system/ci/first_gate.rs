@@ -48,7 +48,9 @@ fn new_runner<'d>(checkout: &'d Dir, temp: &'d Dir) -> Runner<'d> {
     temp.write("bin/curl", CURL);
     temp.write("bin/cargo", CARGO);
     temp.write(".gitconfig", "[user]\nname = a\nemail = a@example.org\n");
-    for name in ["builds", "Cargo.toml", "Cargo.lock", "src/main.rs", "docs/rule.md"] {
+    for name in
+        ["builds", "Cargo.toml", "Cargo.lock", "src/main.rs", "crates/lib.rs", "docs/rule.md"]
+    {
         temp.write(name, "");
     }
     let mut runner = Runner { checkout, temp, env, context: BTreeMap::new(), log: String::new() };

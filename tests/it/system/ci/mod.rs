@@ -13,8 +13,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 use crate::common::{Dir, root};
-use cpcap::internal::analysis::landscape::{InputFile, parse_files};
-use cpcap::internal::base::source::{Source, Sources};
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_base::source::{Source, Sources};
 use serde_json::Value;
 
 /// Parses a YAML document.
@@ -387,7 +387,7 @@ fn documented_command_lines_parse() {
                     .split_whitespace()
                     .map(|word| word.trim_matches(['\'', '"', ')']).to_owned())
                     .collect();
-                let parsed = cpcap::internal::cli::Cli::command().try_get_matches_from(&words);
+                let parsed = cpcap::cli::Cli::command().try_get_matches_from(&words);
                 if let Err(error) = parsed {
                     use clap::error::ErrorKind;
                     // Prose may omit required arguments and use placeholders.

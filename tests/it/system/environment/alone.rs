@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use serde_json::json;
 
 use super::{WRITERS, capture_output, cpcap, faulty, readers, shell};
-use crate::common::{Dir, files_below, root};
+use crate::common::{Dir, root};
 
 /// A preload library that exits with 99 on any network access, subprocess or file modification.
 const WATCH: &str = r#"
@@ -135,10 +135,7 @@ fn sources_start_git_and_open_no_connection() {
     let addresses = regex::Regex::new(r"std::net::\{?(Ip(v[46])?Addr(, )?)+\}?;").unwrap();
     let network = regex::Regex::new(r"std::net|os::unix::net|Socket(Addr|\b)|TcpStream").unwrap();
     let mut starts = Vec::new();
-    for path in files_below("src") {
-        if path.extension().is_none_or(|end| end != "rs") {
-            continue;
-        }
+    for path in crate::common::source_files() {
         let text = std::fs::read_to_string(&path).unwrap();
         let path = path.strip_prefix(root()).unwrap().display();
         for line in text
@@ -156,9 +153,9 @@ fn sources_start_git_and_open_no_connection() {
     assert_eq!(
         starts,
         [
-            "src/input/landscapes/rendering/sandbox.rs: program",
-            "src/input/repository/git.rs: \"git\"",
-            "src/input/runner/stored/live.rs: \"kubectl\""
+            "crates/input/src/landscapes/rendering/sandbox.rs: program",
+            "crates/input/src/repository/git.rs: \"git\"",
+            "crates/input/src/runner/stored/live.rs: \"kubectl\""
         ]
     );
 }

@@ -13,7 +13,7 @@ const SMALL: u32 = 512 << 10;
 #[test]
 #[ignore = "slow sweep"]
 fn every_command_stays_within_its_memory_limit() {
-    let cli = cpcap::internal::cli::Cli::command();
+    let cli = cpcap::cli::Cli::command();
     for line in COMMANDS.iter().map(|(_, line)| *line).chain(MORE.iter().copied()) {
         // Nothing for the shell to expand, and the same time for both runs.
         let mut line = line.replace('*', "'*'");

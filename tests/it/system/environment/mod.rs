@@ -270,7 +270,7 @@ fn no_halves(dir: &Path) {
 #[test]
 fn every_writing_command_is_covered() {
     use clap::CommandFactory as _;
-    for command in cpcap::internal::cli::Cli::command().get_subcommands() {
+    for command in cpcap::cli::Cli::command().get_subcommands() {
         let name = command.get_name();
         for arg in command.get_arguments() {
             let writes =

@@ -37,7 +37,7 @@ const NO_SPACE: i32 = 28;
 /// and stderr.
 fn run(args: &[&str], left: usize, error: i32) -> (u8, usize, String) {
     let mut stdout = Limited { left, taken: 0, error };
-    let now = cpcap::internal::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap();
+    let now = cpcap_base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap();
     let (exit, stderr) = run_to(&samples(), args, &mut stdout, now);
     (exit.code(), stdout.taken, stderr)
 }

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use clap::CommandFactory as _;
-use cpcap::internal::base::model::time::Time;
+use cpcap_base::model::time::Time;
 
 use super::{FAULTY, capture_output, cpcap, quiet_world, reads_well, reads_well_all};
 use crate::commands::quiet::MORE;
@@ -19,7 +19,7 @@ fn lines() -> impl Iterator<Item = &'static str> {
 #[test]
 #[ignore = "slow sweep"]
 fn extreme_times() {
-    let cli = cpcap::internal::cli::Cli::command();
+    let cli = cpcap::cli::Cli::command();
     let mut requested = 0;
     for line in lines() {
         let mut args: Vec<&str> = line.split_whitespace().collect();

@@ -43,7 +43,8 @@ fn cargo_starts_building_in_the_context() {
     };
     let metadata: Value =
         serde_json::from_slice(&cargo(&["metadata", "--no-deps", "--format-version=1"])).unwrap();
-    for target in metadata["packages"][0]["targets"].as_array().unwrap() {
+    let packages = metadata["packages"].as_array().unwrap();
+    for target in packages.iter().flat_map(|package| package["targets"].as_array().unwrap()) {
         assert!(Path::new(target["src_path"].as_str().unwrap()).is_file(), "{target}");
     }
     // One small dependency, which needs the same manifest, lock file and profile.

@@ -71,15 +71,15 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
     // Direct dependencies are listed. Those of tests are not, unless the binary uses them too.
     let metadata = metadata();
     let packages = metadata["packages"].as_array().unwrap();
-    let own = packages.iter().find(|package| package["name"] == "cpcap");
-    for dependency in own.unwrap()["dependencies"].as_array().unwrap() {
+    let members = packages.iter().filter(|package| package["source"].is_null());
+    let dependencies = members.flat_map(|package| package["dependencies"].as_array().unwrap());
+    let (direct, of_tests): (Vec<_>, Vec<_>) =
+        dependencies.partition(|dependency| dependency["kind"].is_null());
+    for dependency in direct.iter().chain(&of_tests) {
         let name = dependency["name"].as_str().unwrap();
         let listed = components.iter().any(|(component, _)| component == name);
-        assert_eq!(
-            listed,
-            dependency["kind"].is_null() || ["fastrand", "shlex"].contains(&name),
-            "{name}"
-        );
+        let is_direct = direct.iter().any(|dependency| dependency["name"] == name);
+        assert_eq!(listed, is_direct || ["fastrand", "shlex"].contains(&name), "{name}");
     }
     // The dependency graph lists exactly these components, once each.
     let refs: Vec<&str> = bom["components"]

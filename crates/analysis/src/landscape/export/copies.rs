@@ -5,14 +5,15 @@ use std::collections::HashMap;
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{ObjectKind, qualified_name};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{self, NodeId, NodeValue, Tree};
+
 use super::section::ExportSection;
 use super::unused_fields::{ROTATION, UNUSED_FIELDS};
 use super::{Export, ExportFile, ExportWarning, ExportedObject, NEIGHBOR_KINDS, StoredObject};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{ObjectKind, qualified_name};
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{self, NodeId, NodeValue, Tree};
 
 /// What tells the copies of an object apart. The fields are in order of preference for a copy.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -117,7 +118,7 @@ enum ConflictReason {
 
 /// Two copies of an object, neither of which is known to replace the other.
 #[derive(Debug)]
-pub(crate) struct ConflictingCopies {
+pub struct ConflictingCopies {
     object: String,
     locations: String,
     reason: ConflictReason,
@@ -160,10 +161,10 @@ impl std::error::Error for ConflictingCopies {}
 
 /// The revisions of the objects in some exports.
 #[derive(Default)]
-pub(crate) struct KnownRevisions(HashMap<OwnedObjectKey, ObjectState>);
+pub struct KnownRevisions(HashMap<OwnedObjectKey, ObjectState>);
 
 impl KnownRevisions {
-    pub(crate) fn add(&mut self, file: &ExportFile) {
+    pub fn add(&mut self, file: &ExportFile) {
         for object in &file.objects {
             let known = self.0.entry(object.key.clone()).or_insert(object.state);
             *known = object.state.max(*known);
@@ -174,7 +175,7 @@ impl KnownRevisions {
 impl ExportFile {
     /// Describes an object that would be lost if the file were read like manifests, where the last
     /// copy in a file wins and the `preferred` ones win over that.
-    pub(crate) fn find_hidden_copy(&self, preferred: &KnownRevisions) -> Option<String> {
+    pub fn find_hidden_copy(&self, preferred: &KnownRevisions) -> Option<String> {
         let mut last = HashMap::new();
         let hidden = self.objects.iter().rev().find(|object| {
             let later = *last.entry(&object.key).or_insert(*object);
@@ -206,9 +207,7 @@ struct FileResult {
 
 /// Keeps the newest copy of each object, and sorts the objects of each file as kubectl does.
 /// Returns one export for each file, in the same order.
-pub(crate) fn merge_files(
-    files: Vec<(&str, ExportFile)>,
-) -> Result<Vec<Export>, ConflictingCopies> {
+pub fn merge_files(files: Vec<(&str, ExportFile)>) -> Result<Vec<Export>, ConflictingCopies> {
     let mut names = Vec::new();
     let mut results = Vec::new();
     let mut copies = Vec::new();

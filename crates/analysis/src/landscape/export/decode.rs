@@ -2,12 +2,12 @@
 
 use std::io::{self, Read};
 
+use cpcap_base::yaml::detect_utf16;
 use encoding_rs::{UTF_16BE, UTF_16LE};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
 
 use super::ExportError;
-use crate::base::yaml::detect_utf16;
 
 const GZIP_SIGNATURE: &[u8] = b"\x1f\x8b";
 /// The formats that are refused by name: the offset of the signature, the signature and the name.

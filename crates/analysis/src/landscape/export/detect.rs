@@ -2,12 +2,13 @@
 
 use std::io::Read as _;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{DocumentContent, classify_document};
+use cpcap_base::yaml;
+
 use super::decode::{decode, is_gzip};
 use super::split::{EMPTY_ARRAY, PartKind, split_stream};
 use super::{ExportError, HEAD_BYTES};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{DocumentContent, classify_document};
-use crate::base::yaml;
 
 /// How a file starts.
 struct FirstObject {
@@ -18,17 +19,17 @@ struct FirstObject {
 }
 
 /// Whether `head` has a List of profiles or Shoots that were read from an API server.
-pub(crate) fn is_export(head: &[u8]) -> bool {
+pub fn is_export(head: &[u8]) -> bool {
     memchr::memmem::find(head, b"items").is_some() && inspect(head).is_list
 }
 
 /// Whether a file that starts with `head` can only be read as an export, because it is compressed.
-pub(crate) fn is_compressed_export(head: &[u8]) -> bool {
+pub fn is_compressed_export(head: &[u8]) -> bool {
     is_gzip(head) && inspect(&decode_head(head)).is_stored.is_some()
 }
 
 /// Returns as much of the text as can be decoded from the start of a file.
-pub(crate) fn decode_head(head: &[u8]) -> Vec<u8> {
+pub fn decode_head(head: &[u8]) -> Vec<u8> {
     let mut text = Vec::new();
     if let Ok(input) = decode(head) {
         // `head` may end anywhere. The bytes before an error are kept.

@@ -1,16 +1,17 @@
 //! Finds the objects in a parsed part of an export, and refuses everything else that it contains.
 
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{API_VERSION, ObjectKind, RETIRED_GROUP, group_of, is_map};
+use cpcap_base::model::spelling::near;
+use cpcap_base::source::{FilePosition, LineOrigins};
+use cpcap_base::yaml::{NodeId, NodeValue, ProblemKind, YamlDocument};
+
 use super::copies::ObjectState;
 use super::foreign_lines::{TABLE, quote};
 use super::section::ObjectText;
 use super::unused_fields::find_unused_fields;
 use super::{ExportError, NEIGHBOR_KINDS, StoredObject};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{API_VERSION, ObjectKind, RETIRED_GROUP, group_of, is_map};
-use crate::base::model::spelling::near;
-use crate::base::source::{FilePosition, LineOrigins};
-use crate::base::yaml::{NodeId, NodeValue, ProblemKind, YamlDocument};
 
 /// The kinds that are kept besides the three: they have feature gates and the owners of Shoots.
 const RELATED_KINDS: [&str; 2] = ["Garden", "Project"];

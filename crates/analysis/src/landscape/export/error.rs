@@ -2,12 +2,13 @@
 
 use std::{fmt, io};
 
+use cpcap_base::model::object::API_VERSION;
+use cpcap_base::source::FilePosition;
+
 use super::{MAX_BYTES, MAX_OBJECT_BYTES, MAX_OBJECTS};
-use crate::base::model::object::API_VERSION;
-use crate::base::source::FilePosition;
 
 #[derive(Debug)]
-pub(crate) enum ExportError {
+pub enum ExportError {
     Io(io::Error),
     Empty,
     /// A compression or archive format other than one layer of gzip.
@@ -80,7 +81,7 @@ impl ExportError {
     }
 
     /// Whether a file that was never meant as an export, such as a script, can cause the error.
-    pub(crate) fn suggests_other_content(&self) -> bool {
+    pub fn suggests_other_content(&self) -> bool {
         matches!(
             self,
             Self::Binary { .. }

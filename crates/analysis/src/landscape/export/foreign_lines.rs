@@ -3,7 +3,7 @@
 use super::ExportError;
 
 /// How the lines start that kubectl prints when it fails.
-pub(crate) const KUBECTL_ERRORS: [&str; 6] = [
+pub const KUBECTL_ERRORS: [&str; 6] = [
     "error: ",
     "Error in configuration",
     "Error from server",

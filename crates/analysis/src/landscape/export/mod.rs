@@ -16,16 +16,16 @@ mod unused_fields;
 use std::fmt;
 use std::io::{self, BufReader, Read};
 
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::source::{FilePosition, LineColumn, Source};
-use crate::base::text::LONGEST;
-use crate::base::yaml::{self, TextError};
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::source::{FilePosition, LineColumn, Source};
+use cpcap_base::text::LONGEST;
+use cpcap_base::yaml::{self, TextError};
 
-pub(crate) use copies::{KnownRevisions, merge_files};
-pub(crate) use detect::{decode_head, is_compressed_export, is_export};
-pub(crate) use error::ExportError;
-pub(crate) use foreign_lines::KUBECTL_ERRORS;
-pub(crate) use section::ExportSection;
+pub use copies::{KnownRevisions, merge_files};
+pub use detect::{decode_head, is_compressed_export, is_export};
+pub use error::ExportError;
+pub use foreign_lines::KUBECTL_ERRORS;
+pub use section::ExportSection;
 
 use copies::ObjectState;
 use document::{LocatedDocument, ObjectCollector};
@@ -38,14 +38,14 @@ const NEIGHBOR_KINDS: [&str; 4] =
 /// The maximum number of objects in one export.
 const MAX_OBJECTS: usize = 200_000;
 /// The maximum size of one export, after decompression.
-pub(crate) const MAX_BYTES: u64 = 16 << 30;
+pub const MAX_BYTES: u64 = 16 << 30;
 /// The maximum size of one object. etcd stores far less by default.
 const MAX_OBJECT_BYTES: usize = 32 << 20;
 /// An export below this size may use any YAML syntax, such as aliases across items.
-pub(crate) const HEAD_BYTES: u64 = 8 << 20;
+pub const HEAD_BYTES: u64 = 8 << 20;
 
 /// The objects of one file or cluster, before [`merge_files`] removes the outdated copies.
-pub(crate) struct ExportFile {
+pub struct ExportFile {
     objects: Vec<StoredObject>,
     warnings: Vec<ExportWarning>,
 }
@@ -64,7 +64,7 @@ impl StoredObject {
 }
 
 /// The objects that one file or cluster contributes.
-pub(crate) struct Export {
+pub struct Export {
     pub shoots: ExportSection,
     /// The profiles, and the objects of other kinds that cpcap reads.
     pub profiles: ExportSection,
@@ -75,14 +75,14 @@ pub(crate) struct Export {
 }
 
 #[derive(Clone)]
-pub(crate) struct ExportedObject {
+pub struct ExportedObject {
     pub key: OwnedObjectKey,
     /// A hash of the UID or else the text. It differs between same-named objects of two clusters.
     pub identity: u64,
 }
 
 /// Something to tell the user about a usable export. It is displayed after the name of the file.
-pub(crate) enum ExportWarning {
+pub enum ExportWarning {
     NoObjects,
     LogLines { count: usize, line: u32, message: String },
     UnterminatedLine { line: u32 },
@@ -117,7 +117,7 @@ impl fmt::Display for ExportWarning {
 }
 
 /// Reads streams into one [`ExportFile`].
-pub(crate) struct ExportReader<'a> {
+pub struct ExportReader<'a> {
     has_manifest: &'a dyn Fn(&OwnedObjectKey) -> bool,
     observe: &'a mut dyn FnMut(usize, usize) -> io::Result<()>,
     collector: ObjectCollector<'a>,
@@ -128,7 +128,7 @@ pub(crate) struct ExportReader<'a> {
 impl<'a> ExportReader<'a> {
     /// Only the objects for which `has_manifest` is true keep all of their fields. `observe` gets
     /// the number and size of the objects after each one, and stops the reader with an error.
-    pub(crate) fn new(
+    pub fn new(
         has_manifest: &'a dyn Fn(&OwnedObjectKey) -> bool,
         observe: &'a mut dyn FnMut(usize, usize) -> io::Result<()>,
     ) -> Self {
@@ -142,7 +142,7 @@ impl<'a> ExportReader<'a> {
     }
 
     /// Returns what was read, and starts over.
-    pub(crate) fn finish(&mut self) -> ExportFile {
+    pub fn finish(&mut self) -> ExportFile {
         let collector = ObjectCollector::new(self.has_manifest);
         ExportFile {
             objects: std::mem::replace(&mut self.collector, collector).objects,
@@ -151,17 +151,17 @@ impl<'a> ExportReader<'a> {
     }
 
     /// The namespace of each object that has been read, in order.
-    pub(crate) fn namespaces(&self) -> impl ExactSizeIterator<Item = &str> {
+    pub fn namespaces(&self) -> impl ExactSizeIterator<Item = &str> {
         self.collector.objects.iter().map(|object| object.key.namespace.as_str())
     }
 
     /// Whether an object that may be of use has been read.
-    pub(crate) fn has_objects(&self) -> bool {
+    pub fn has_objects(&self) -> bool {
         self.collector.count() > self.collector.others
     }
 
     /// Reads a whole file, in any encoding and any syntax that kubectl accepts.
-    pub(crate) fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
+    pub fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
         let mut input = decode::decode(input)?;
         let mut head = Vec::new();
         input.by_ref().take(HEAD_BYTES).read_to_end(&mut head)?;
@@ -175,7 +175,7 @@ impl<'a> ExportReader<'a> {
     }
 
     /// Adds the objects of a UTF-8 stream whose List items do not depend on each other.
-    pub(crate) fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
+    pub fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
         let known = self.collector.objects.len();
         let others = self.collector.others;
         self.documents = 0;

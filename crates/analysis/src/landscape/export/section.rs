@@ -2,9 +2,8 @@
 
 use std::ops::Range;
 
+use cpcap_base::source::{FilePosition, LineOrigins, Source};
 use serde_json::Value;
-
-use crate::base::source::{FilePosition, LineOrigins, Source};
 
 /// One object as a document of its own.
 pub(super) struct ObjectText {
@@ -81,7 +80,7 @@ impl ObjectText {
 }
 
 /// A stream of documents, one for each object.
-pub(crate) struct ExportSection {
+pub struct ExportSection {
     text: String,
     origins: LineOrigins,
 }
@@ -107,7 +106,7 @@ impl ExportSection {
     }
 
     /// Returns the text as a source whose positions refer to the export called `name`.
-    pub(crate) fn into_source(self, name: &str, has_shoots: bool) -> Source {
+    pub fn into_source(self, name: &str, has_shoots: bool) -> Source {
         Source::new(name, self.text).stored(self.origins, has_shoots)
     }
 }

@@ -5,9 +5,10 @@
 use std::collections::HashSet;
 use std::io::{BufRead, Read as _};
 
+use cpcap_base::source::{FilePosition, LineOrigins, Span};
+
 use super::foreign_lines::{is_log_line, quote, reject_other_output};
 use super::{ExportError, ExportWarning, MAX_BYTES, MAX_OBJECT_BYTES};
-use crate::base::source::{FilePosition, LineOrigins, Span};
 
 /// Lines are read in fragments of about this size, because all of the JSON can be on one line.
 const FRAGMENT_BYTES: u64 = 64 << 10;

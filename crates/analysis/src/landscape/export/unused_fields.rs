@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{NodeId, YamlDocument};
-use crate::gardener::apply::LAST_APPLIED;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{NodeId, YamlDocument};
+use cpcap_gardener::apply::LAST_APPLIED;
 
 /// The fields that matter only if a manifest is applied to the object, or not at all.
 pub(super) const UNUSED_FIELDS: &[&[&str]] = &[

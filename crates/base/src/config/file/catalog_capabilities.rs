@@ -1,14 +1,14 @@
 //! The `catalog-capabilities` setting: what a capability's values are called in a machine catalog.
 
-use crate::base::config::file::read::ConfigParser;
-use crate::base::hardware_words::{FEATURES, PROCESSOR};
-use crate::base::machine_catalog::CapabilityMapping;
-use crate::base::source::Span;
-use crate::base::yaml::NodeId;
+use crate::config::file::read::ConfigParser;
+use crate::hardware_words::{FEATURES, PROCESSOR};
+use crate::machine_catalog::CapabilityMapping;
+use crate::source::Span;
+use crate::yaml::NodeId;
 
 /// An entry of `catalog-capabilities`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ConfiguredMapping {
+pub struct ConfiguredMapping {
     pub mapping: CapabilityMapping,
     /// The key that names the capability.
     pub span: Span,

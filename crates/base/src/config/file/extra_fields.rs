@@ -1,9 +1,9 @@
 //! The `extra-fields` setting: fields that a garden has although cpcap does not know them.
 
-use crate::base::config::file::read::{ConfigEntry, ConfigParser};
-use crate::base::field_evidence::DeclaredField;
-use crate::base::model::object::ObjectKind;
-use crate::base::yaml::NodeId;
+use crate::config::file::read::{ConfigEntry, ConfigParser};
+use crate::field_evidence::DeclaredField;
+use crate::model::object::ObjectKind;
+use crate::yaml::NodeId;
 
 impl ConfigParser<'_, '_> {
     pub(super) fn extra_fields(&mut self, map: NodeId, field: &str) -> Vec<DeclaredField> {

@@ -2,11 +2,11 @@
 
 use std::collections::HashSet;
 
-use crate::base::config::file::read::{ConfigEntry, ConfigParser};
-use crate::base::field_evidence::DeclaredField;
-use crate::base::model::cursor::Spanned;
-use crate::base::release::GardenerRelease;
-use crate::base::yaml::{NodeId, NodeValue};
+use crate::config::file::read::{ConfigEntry, ConfigParser};
+use crate::field_evidence::DeclaredField;
+use crate::model::cursor::Spanned;
+use crate::release::GardenerRelease;
+use crate::yaml::{NodeId, NodeValue};
 
 const LANDSCAPE_KEYS: [&str; 7] =
     ["name", "sources", "stored", "variables", "gardener-version", "feature-gates", "extra-fields"];
@@ -16,7 +16,6 @@ const HELM_KEYS: [&str; 6] =
 
 /// A Gardener installation. References between objects resolve within it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LandscapeConfig {
     /// The name that `--landscape` selects.
     pub name: String,
@@ -29,14 +28,13 @@ pub struct LandscapeConfig {
     /// Applied after the top-level `feature-gates`.
     pub feature_gates: Vec<Spanned<(String, bool)>>,
     /// Added to the top-level `extra-fields`.
-    pub(crate) extra_fields: Vec<DeclaredField>,
+    pub extra_fields: Vec<DeclaredField>,
     /// Exports of this landscape's garden cluster.
-    pub(crate) stored: Vec<Spanned<String>>,
+    pub stored: Vec<Spanned<String>>,
 }
 
 /// A source of manifests. Paths are relative to the configuration file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ManifestSource {
     /// A plain manifest, or a directory of them.
     Path(String),
@@ -47,7 +45,6 @@ pub enum ManifestSource {
     /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
     Flux(String),
     /// The Argo CD Applications and ApplicationSets in a directory or file.
-    #[non_exhaustive]
     ArgoCd {
         /// Where they are defined.
         path: String,
@@ -58,7 +55,6 @@ pub enum ManifestSource {
 
 /// The arguments of `helm template`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct HelmRelease {
     /// The chart directory or archive.
     pub chart: String,
@@ -69,9 +65,9 @@ pub struct HelmRelease {
     /// The release namespace.
     pub namespace: Option<String>,
     /// The Kubernetes version that the chart sees.
-    pub(crate) kube_version: Option<String>,
+    pub kube_version: Option<String>,
     /// The API versions that the chart sees in addition to those of Kubernetes and Gardener.
-    pub(crate) api_versions: Vec<String>,
+    pub api_versions: Vec<String>,
 }
 
 impl ConfigParser<'_, '_> {

@@ -9,26 +9,25 @@ mod schema;
 
 use std::fmt;
 
-use crate::base::config::ProviderRules;
-use crate::base::deployment::ApplyMode;
-use crate::base::field_evidence::DeclaredField;
-use crate::base::finding::Severity;
-use crate::base::model::cursor::Spanned;
-use crate::base::release::GardenerRelease;
-use crate::base::source::Span;
+use crate::config::ProviderRules;
+use crate::deployment::ApplyMode;
+use crate::field_evidence::DeclaredField;
+use crate::finding::Severity;
+use crate::model::cursor::Spanned;
+use crate::release::GardenerRelease;
+use crate::source::Span;
 
-pub(crate) use catalog_capabilities::ConfiguredMapping;
-pub(crate) use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
-pub(crate) use policy::{AcceptedRisk, CheckPolicy};
+pub use catalog_capabilities::ConfiguredMapping;
+pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
+pub use policy::{AcceptedRisk, CheckPolicy};
 pub use read::{KEYS, ValueParsers, read_configuration};
-pub(crate) use schema::Schema;
+pub use schema::Schema;
 
 /// The name of the file.
-pub(crate) const NAME: &str = ".cpcap.yaml";
+pub const NAME: &str = ".cpcap.yaml";
 
 /// Everything that a configuration file sets. Each list or map entry has its own span.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Configuration {
     /// `select`, `ignore` and `severity` for all files.
     pub rules: RuleChoice,
@@ -57,15 +56,15 @@ pub struct Configuration {
     /// `apply-mode`: how manifests are sent to the API server.
     pub apply_mode: Option<Spanned<ApplyMode>>,
     /// `extra-fields`: the fields that every landscape has in addition to those that cpcap knows.
-    pub(crate) extra_fields: Vec<DeclaredField>,
+    pub extra_fields: Vec<DeclaredField>,
     /// `stored`: exports of the garden cluster that apply to every landscape.
-    pub(crate) stored: Vec<Spanned<String>>,
+    pub stored: Vec<Spanned<String>>,
     /// `machine-catalog`: the clouds' lists of machine types.
-    pub(crate) machine_catalogs: Vec<Spanned<String>>,
+    pub machine_catalogs: Vec<Spanned<String>>,
     /// `catalog-capabilities`: what the values of capabilities are called in those lists.
-    pub(crate) catalog_capabilities: Vec<ConfiguredMapping>,
+    pub catalog_capabilities: Vec<ConfiguredMapping>,
     /// The entries that are valid, but have no effect.
-    pub(crate) warnings: Vec<ConfigProblem>,
+    pub warnings: Vec<ConfigProblem>,
 }
 
 /// Rule selection and severity overrides.

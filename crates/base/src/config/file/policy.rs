@@ -1,13 +1,13 @@
 //! The `check` section: which risks fail `cpcap check`.
 
-use crate::base::config::file::Configuration;
-use crate::base::config::file::read::{ConfigEntry, ConfigParser};
-use crate::base::config::risk::{RISK_NAMES, RiskKind};
-use crate::base::config::shoot_pattern::find_mistake;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::shoot::SHOOT_PURPOSES;
-use crate::base::model::time::Time;
-use crate::base::yaml::{NodeId, NodeValue};
+use crate::config::file::Configuration;
+use crate::config::file::read::{ConfigEntry, ConfigParser};
+use crate::config::risk::{RISK_NAMES, RiskKind};
+use crate::config::shoot_pattern::find_mistake;
+use crate::model::cursor::Spanned;
+use crate::model::shoot::SHOOT_PURPOSES;
+use crate::model::time::Time;
+use crate::yaml::{NodeId, NodeValue};
 
 const POLICY_KEYS: [&str; 8] = [
     "fail-on",
@@ -25,29 +25,28 @@ const ACCEPTANCE_KEYS: [&str; 6] = ["risk", "reason", "landscape", "shoots", "en
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CheckPolicy {
     /// The risks that fail the check.
     pub fail_on: Vec<&'static str>,
     /// A newly forced upgrade fails the check if it is due within this number of days.
     pub forced_upgrade_days: u16,
     /// The Shoots, as patterns for the name or `namespace/name`, in which replacing nodes fails the check.
-    pub(crate) deny_node_replacement: Vec<glob::Pattern>,
+    pub deny_node_replacement: Vec<glob::Pattern>,
     /// The Shoots in which removals, hibernation and hazards fail the check.
-    pub(crate) protect: ProtectedShoots,
+    pub protect: ProtectedShoots,
     /// Intended risks.
     pub accept: Vec<AcceptedRisk>,
     /// The halves of a landscape whose absence does not fail the check.
-    pub(crate) allow_missing: AllowMissing,
+    pub allow_missing: AllowMissing,
     /// Patterns of the files whose Shoots are created anew, and never updated.
-    pub(crate) create_only: Vec<Spanned<String>>,
+    pub create_only: Vec<Spanned<String>>,
     /// The names of the landscapes, in the order in which a version becomes supported.
-    pub(crate) promotion_order: Vec<Spanned<String>>,
+    pub promotion_order: Vec<Spanned<String>>,
 }
 
 /// The value of `check.protect`. A Shoot that matches either list is protected.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ProtectedShoots {
+pub struct ProtectedShoots {
     pub purposes: Vec<&'static str>,
     /// Patterns for the name or `namespace/name`.
     pub shoots: Vec<glob::Pattern>,
@@ -57,7 +56,7 @@ pub(crate) struct ProtectedShoots {
 
 /// The value of `check.allow-missing`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct AllowMissing {
+pub struct AllowMissing {
     pub profiles: bool,
     pub shoots: bool,
     pub templates: bool,
@@ -81,7 +80,6 @@ impl Default for CheckPolicy {
 
 /// A risk that is intended.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AcceptedRisk {
     /// One of [`RISK_NAMES`].
     pub risk: &'static str,

@@ -1,16 +1,16 @@
 //! Converts a configuration file's YAML tree to settings. Invalid values are reported and omitted.
 
-use crate::base::config::file::{ConfigProblem, Configuration, PathOverride, RuleChoice};
-use crate::base::config::{ProviderRules, validate_gate_release};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::Severity;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::spelling::near;
-use crate::base::release::GardenerRelease;
-use crate::base::secrets::{ManifestText, ValueContext};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
+use crate::config::file::{ConfigProblem, Configuration, PathOverride, RuleChoice};
+use crate::config::{ProviderRules, validate_gate_release};
+use crate::deployment::ApplyMode;
+use crate::finding::Severity;
+use crate::model::cursor::Cursor;
+use crate::model::cursor::Spanned;
+use crate::model::spelling::near;
+use crate::release::GardenerRelease;
+use crate::secrets::{ManifestText, ValueContext};
+use crate::source::Span;
+use crate::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
 /// The keys of the file, in the order of its documentation.
 pub const KEYS: [&str; 19] = [

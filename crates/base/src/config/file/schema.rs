@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 
-use crate::base::config::risk::RISK_NAMES;
+use crate::config::risk::RISK_NAMES;
 
 /// The cpcap configuration file, `.cpcap.yaml`. Flags take precedence over it.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename_all = "kebab-case", deny_unknown_fields)]
-pub(crate) struct Schema {
+pub struct Schema {
     /// Rules or groups to enable, or `all`.
     select: Option<Selectors>,
     /// Rules or groups to disable. If a rule is also selected, the more specific selector wins.
@@ -180,7 +180,7 @@ struct ProtectedShootsSchema {
 
 /// The purpose of a Shoot.
 #[derive(Debug, JsonSchema)]
-#[schemars(rename = "ShootPurpose", extend("enum" = crate::base::model::shoot::SHOOT_PURPOSES))]
+#[schemars(rename = "ShootPurpose", extend("enum" = crate::model::shoot::SHOOT_PURPOSES))]
 struct PurposeSchema(String);
 
 /// What the input may lack: profiles, Shoots, or the output of templates that cpcap cannot evaluate.
@@ -291,7 +291,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::Schema;
-    use crate::base::config::file::read::{KEYS, OVERRIDE_KEYS};
+    use crate::config::file::read::{KEYS, OVERRIDE_KEYS};
 
     #[test]
     fn the_schema_has_the_keys_of_the_reader() {

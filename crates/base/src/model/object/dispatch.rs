@@ -1,13 +1,13 @@
 //! Classifies a YAML value by `apiVersion` and `kind`, unpacking Lists.
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::object::{
+use crate::model::cursor::{Cursor, Spanned};
+use crate::model::object::{
     API_VERSION, DocumentContent, ForeignObject, ListFault, ObjectKind, ObjectMeta,
     RecognizedObject, UnrecognizedObject, is_map, is_of_group, is_skipped_kind,
 };
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling;
-use crate::base::yaml::{self, MappingEntry, NodeId, NodeValue, Tree};
+use crate::model::path::FieldPath;
+use crate::model::spelling;
+use crate::yaml::{self, MappingEntry, NodeId, NodeValue, Tree};
 
 /// The List of Gardener objects around the value that is being classified.
 #[derive(Clone, Copy)]

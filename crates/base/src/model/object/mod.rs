@@ -1,23 +1,22 @@
 //! Identifies the objects in a document and reads their metadata.
-#![allow(missing_docs)]
 
 mod dispatch;
 
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
-use crate::base::model::object::dispatch::{EnclosingList, classify_node};
-use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::base::model::spelling::near;
-use crate::base::release::{GardenerRelease, NEWER_KINDS};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::deployment::OwnedObjectKey;
+use crate::model::cursor::{Cursor, Spanned, TimestampField};
+use crate::model::object::dispatch::{EnclosingList, classify_node};
+use crate::model::path::{FieldPath, PathStep, element};
+use crate::model::spelling::near;
+use crate::release::{GardenerRelease, NEWER_KINDS};
+use crate::source::Span;
+use crate::yaml::{NodeId, NodeValue, Tree};
 
 /// The API group of the three kinds.
-pub(crate) const GROUP: &str = "core.gardener.cloud";
+pub const GROUP: &str = "core.gardener.cloud";
 /// The only served version of the group that cpcap knows.
-pub(crate) const API_VERSION: &str = "core.gardener.cloud/v1beta1";
+pub const API_VERSION: &str = "core.gardener.cloud/v1beta1";
 /// Gardener's former API group.
-pub(crate) const RETIRED_GROUP: &str = "garden.sapcloud.io";
+pub const RETIRED_GROUP: &str = "garden.sapcloud.io";
 /// Kinds in the API group that cpcap skips.
 pub(crate) const OTHER_KINDS: &[&str] = &[
     "BackupBucket",
@@ -35,11 +34,11 @@ pub(crate) const OTHER_KINDS: &[&str] = &[
 ];
 
 /// The kinds in the API group that cpcap skips, in any release.
-pub(crate) fn skipped_kinds() -> impl Iterator<Item = &'static str> {
+pub fn skipped_kinds() -> impl Iterator<Item = &'static str> {
     OTHER_KINDS.iter().chain(NEWER_KINDS).copied()
 }
 
-pub(crate) fn is_skipped_kind(name: &str) -> bool {
+pub fn is_skipped_kind(name: &str) -> bool {
     skipped_kinds().any(|kind| kind == name)
 }
 
@@ -55,8 +54,7 @@ pub enum ObjectKind {
 }
 
 impl ObjectKind {
-    pub(crate) const ALL: [Self; 3] =
-        [Self::CloudProfile, Self::NamespacedCloudProfile, Self::Shoot];
+    pub const ALL: [Self; 3] = [Self::CloudProfile, Self::NamespacedCloudProfile, Self::Shoot];
 
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -69,26 +67,26 @@ impl ObjectKind {
 
     /// Whether objects of the kind live in a namespace.
     #[must_use]
-    pub(crate) fn namespaced(self) -> bool {
+    pub fn namespaced(self) -> bool {
         self != Self::CloudProfile
     }
 
     /// The kind of that name.
     #[must_use]
-    pub(crate) fn from_name(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.as_str() == name)
     }
 
     /// Whether `name` is a supported kind or its List kind.
     #[must_use]
-    pub(crate) fn is_meant_by(name: &str) -> bool {
+    pub fn is_meant_by(name: &str) -> bool {
         Self::from_name(name.trim_suffix("List")).is_some()
     }
 }
 
 /// The content of a document, or of an item of a list.
 #[derive(Clone, Debug)]
-pub(crate) enum DocumentContent<'t> {
+pub enum DocumentContent<'t> {
     /// One of the three kinds.
     Object(RecognizedObject<'t>),
     /// An object of the group that cannot be read: another version, or a kind that does not exist.
@@ -111,12 +109,12 @@ pub struct RecognizedObject<'t> {
 
 /// `garden-x/name`, or `name` without a namespace.
 #[must_use]
-pub(crate) fn qualified_name(namespace: &str, name: &str) -> String {
+pub fn qualified_name(namespace: &str, name: &str) -> String {
     if namespace.is_empty() { name.to_owned() } else { format!("{namespace}/{name}") }
 }
 
 impl<'t> RecognizedObject<'t> {
-    pub(crate) fn owned_key(&self) -> OwnedObjectKey {
+    pub fn owned_key(&self) -> OwnedObjectKey {
         OwnedObjectKey {
             kind: self.kind.as_str(),
             namespace: self.namespace().to_owned(),
@@ -126,7 +124,7 @@ impl<'t> RecognizedObject<'t> {
 
     /// The namespace. Always empty for a CloudProfile.
     #[must_use]
-    pub(crate) fn namespace(&self) -> &'t str {
+    pub fn namespace(&self) -> &'t str {
         if self.kind.namespaced() { *self.meta.namespace } else { "" }
     }
 
@@ -188,7 +186,7 @@ pub enum ListFault {
 
 /// The group of an API version. The Kubernetes core group has none.
 #[must_use]
-pub(crate) fn group_of(version: &str) -> Option<&str> {
+pub fn group_of(version: &str) -> Option<&str> {
     match version.split_once('/') {
         Some((group, _)) => Some(group),
         None => version.contains('.').then_some(version),
@@ -197,13 +195,13 @@ pub(crate) fn group_of(version: &str) -> Option<&str> {
 
 /// Whether an API version is one of the group.
 #[must_use]
-pub(crate) fn is_of_group(version: &str) -> bool {
+pub fn is_of_group(version: &str) -> bool {
     group_of(version) == Some(GROUP)
 }
 
 impl UnrecognizedObject<'_> {
     /// Whether `release` is newer than cpcap and may have this kind, which is no misspelling.
-    pub(crate) fn may_be_newer_kind(&self, release: GardenerRelease) -> bool {
+    pub fn may_be_newer_kind(&self, release: GardenerRelease) -> bool {
         release.is_newer_than_known()
             && self.known_version
             && !self.kind.is_empty()
@@ -213,7 +211,7 @@ impl UnrecognizedObject<'_> {
 
     /// Whether it could be a supported kind, rather than another known Gardener kind.
     #[must_use]
-    pub(crate) fn may_be_ours(&self) -> bool {
+    pub fn may_be_ours(&self) -> bool {
         !is_skipped_kind(*self.kind)
     }
 }
@@ -221,7 +219,7 @@ impl UnrecognizedObject<'_> {
 impl ForeignObject<'_> {
     /// Whether it could be a supported object with a mistake in `apiVersion` or `kind`.
     #[must_use]
-    pub(crate) fn may_be_ours(&self) -> bool {
+    pub fn may_be_ours(&self) -> bool {
         self.no_text.is_some()
             || self.list.is_some()
             || self.looks_like_ours
@@ -244,7 +242,7 @@ impl ForeignObject<'_> {
 
     /// Adjusts the classification for a patch, which may omit `apiVersion` and `kind`.
     #[must_use]
-    pub(crate) fn in_patch(mut self, is_patch: bool) -> Self {
+    pub fn in_patch(mut self, is_patch: bool) -> Self {
         if is_patch {
             self.no_text = None;
             self.list = None;
@@ -255,7 +253,7 @@ impl ForeignObject<'_> {
 
     /// A document without content.
     #[must_use]
-    pub(crate) fn unread(at: Span) -> Self {
+    pub fn unread(at: Span) -> Self {
         Self {
             api_version: Spanned::default(),
             kind: None,
@@ -281,7 +279,7 @@ pub struct ObjectMeta<'t> {
 
 /// Metadata other than name and namespace, which most manifests omit.
 #[derive(Clone, Debug)]
-pub(crate) struct MoreMeta<'t> {
+pub struct MoreMeta<'t> {
     pub generate_name: Spanned<&'t str>,
     uid: Spanned<Option<&'t str>>,
     pub deletion_timestamp: Spanned<TimestampField>,
@@ -303,7 +301,7 @@ static EMPTY_METADATA: MoreMeta<'static> = MoreMeta {
 };
 
 #[derive(Clone, Debug)]
-pub(crate) struct OwnerReference<'t> {
+pub struct OwnerReference<'t> {
     pub api_version: Spanned<&'t str>,
     pub kind: Spanned<&'t str>,
     pub name: Spanned<&'t str>,
@@ -313,7 +311,6 @@ pub(crate) struct OwnerReference<'t> {
 
 impl<'t> ObjectMeta<'t> {
     /// Reads `metadata` of an object.
-    #[must_use]
     pub(crate) fn read(object: Cursor<'t>) -> Self {
         let meta = object.field("metadata");
         let has_more = meta.has_others(&["name", "namespace"]);
@@ -327,20 +324,20 @@ impl<'t> ObjectMeta<'t> {
 
     /// The remaining metadata. Absent fields may have no span.
     #[must_use]
-    pub(crate) fn more(&self) -> &MoreMeta<'t> {
+    pub fn more(&self) -> &MoreMeta<'t> {
         self.rest.as_deref().unwrap_or(&EMPTY_METADATA)
     }
 
     /// `metadata.uid`, or the span at which it is missing.
     #[must_use]
-    pub(crate) fn uid(&self) -> Spanned<Option<&'t str>> {
+    pub fn uid(&self) -> Spanned<Option<&'t str>> {
         let absent = Spanned::new(None, self.at);
         self.rest.as_deref().map_or(absent, |rest| rest.uid)
     }
 
     /// Whether the object is being deleted, in which case its references are ignored.
     #[must_use]
-    pub(crate) fn is_deleted(&self) -> bool {
+    pub fn is_deleted(&self) -> bool {
         self.more().deletion_timestamp.is_set()
     }
 }
@@ -367,7 +364,7 @@ impl<'t> MoreMeta<'t> {
 
 /// Returns the document's object, or the items of its List, in order.
 #[must_use]
-pub(crate) fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
+pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
     let mut contents = Vec::new();
     let Some(root) = tree.root() else {
         return contents;
@@ -390,7 +387,7 @@ pub(crate) fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<Do
 
 /// The `items[N]` prefix of a path, or the root if the object is not in a List.
 #[must_use]
-pub(crate) fn list_item_path(path: &FieldPath) -> FieldPath {
+pub fn list_item_path(path: &FieldPath) -> FieldPath {
     let steps = path.steps();
     let length = match steps {
         [PathStep::Index(_), ..] => 1,
@@ -403,7 +400,7 @@ pub(crate) fn list_item_path(path: &FieldPath) -> FieldPath {
 impl DocumentContent<'_> {
     /// Whether it is an object of the group, or looks like one.
     #[must_use]
-    pub(crate) fn is_ours(&self) -> bool {
+    pub fn is_ours(&self) -> bool {
         match self {
             Self::Foreign(foreign) => foreign.looks_like_ours,
             Self::Object(_) | Self::Unknown(_) | Self::List(_) => true,
@@ -412,7 +409,7 @@ impl DocumentContent<'_> {
 
     /// Whether it could be a supported object that contains a mistake.
     #[must_use]
-    pub(crate) fn may_be_ours(&self) -> bool {
+    pub fn may_be_ours(&self) -> bool {
         match self {
             Self::Unknown(unknown) => unknown.may_be_ours(),
             Self::Foreign(foreign) => foreign.may_be_ours(),
@@ -423,6 +420,6 @@ impl DocumentContent<'_> {
 
 /// Whether a node is a map: anything else at the top of a document is not an object.
 #[must_use]
-pub(crate) fn is_map(tree: &Tree<'_>, node: NodeId) -> bool {
+pub fn is_map(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.value(node) == NodeValue::Mapping
 }

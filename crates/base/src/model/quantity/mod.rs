@@ -39,7 +39,7 @@ const MAX_PARSED_LENGTH: usize = 32;
 /// included. An escaped character of JSON, such as a tab or a line end, is not a blank there
 /// (`docs/gardener/reading.md#string-formats`).
 #[must_use]
-pub(crate) fn trimmed(text: &str) -> &str {
+pub fn trimmed(text: &str) -> &str {
     text.trim_matches(|c: char| {
         c.is_whitespace() && !matches!(c, '\t'..='\r' | '\u{2028}' | '\u{2029}')
     })
@@ -197,7 +197,7 @@ impl Quantity {
     }
 
     /// Whether a number was written. The server reads most quantities without one (`Gi`, `m`) as 0.
-    pub(crate) fn has_digits(&self) -> bool {
+    pub fn has_digits(&self) -> bool {
         self.0.has_digits
     }
 
@@ -214,7 +214,7 @@ impl Quantity {
     }
 
     /// The value in billionths, the smallest unit that the server keeps.
-    pub(crate) fn nano_units(&self) -> Option<i128> {
+    pub fn nano_units(&self) -> Option<i128> {
         self.units(-9)
     }
 

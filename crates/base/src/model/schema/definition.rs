@@ -8,7 +8,7 @@ pub(crate) struct DocumentedType {
     pub fields: &'static [FieldDocumentation],
 }
 
-pub(crate) struct FieldDocumentation {
+pub struct FieldDocumentation {
     /// May be empty.
     pub description: &'static str,
     /// The values of an enumerated field, which editors suggest.
@@ -23,10 +23,11 @@ macro_rules! api_types {
     ($($id:ident = $name:literal {
         $($(#[doc = $line:literal])* $field:literal: $shape:expr, $omit:ident $(, $values:expr)?;)*
     })*) => {
-        use $crate::base::model::schema::definition::{DocumentedType, FieldDocumentation};
-        use $crate::base::model::schema::{Field, Omit, Shape::*, Type};
+        use $crate::model::schema::definition::{DocumentedType, FieldDocumentation};
+        use $crate::model::schema::{Field, Omit, Shape::*, Type};
 
-        $(pub(crate) static $id: Type = Type {
+        $(#[allow(unreachable_pub, reason = "only some extensions have rules of their own")]
+        pub static $id: Type = Type {
             name: $name,
             fields: &[$(Field { name: $field, shape: $shape, omit: Omit::$omit }),*],
         };)*

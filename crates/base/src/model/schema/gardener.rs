@@ -1,7 +1,7 @@
 //! The types of `core.gardener.cloud/v1beta1`. `base::release` says which releases have a field.
 
 /// The kinds and their types.
-pub(crate) static ROOTS: &[(&str, &super::Type)] = &[
+pub static ROOTS: &[(&str, &super::Type)] = &[
     ("CloudProfile", &CLOUD_PROFILE),
     ("CloudProfileList", &CLOUD_PROFILE_LIST),
     ("NamespacedCloudProfile", &NAMESPACED_CLOUD_PROFILE),

@@ -2,15 +2,15 @@
 
 #[macro_use]
 mod definition;
-pub(crate) mod extensions;
+pub mod extensions;
 mod gardener;
 mod names;
 mod preview;
 
-pub(crate) use gardener::ROOTS;
+pub use gardener::ROOTS;
 pub(crate) use names::{list_field_shapes, resembles_field};
 
-use crate::base::short_strings::strings_equal;
+use crate::short_strings::strings_equal;
 
 /// An object type: its name in the Go API and its fields.
 #[derive(Debug)]
@@ -68,14 +68,11 @@ pub enum Shape {
 impl Type {
     /// The field of that name.
     #[must_use]
-    pub(crate) fn field(&self, name: &str) -> Option<&'static Field> {
+    pub fn field(&self, name: &str) -> Option<&'static Field> {
         self.fields.iter().find(|field| strings_equal(field.name, name))
     }
 
-    pub(crate) fn documentation(
-        &self,
-        name: &str,
-    ) -> Option<&'static definition::FieldDocumentation> {
+    pub fn documentation(&self, name: &str) -> Option<&'static definition::FieldDocumentation> {
         let documented = gardener::TYPES
             .iter()
             .chain(extensions::ALL.iter().flat_map(|schema| schema.types))
@@ -85,7 +82,7 @@ impl Type {
 
     /// The field of that name that the type has in a preview only.
     #[must_use]
-    pub(crate) fn preview_field(&self, name: &str) -> Option<&'static Field> {
+    pub fn preview_field(&self, name: &str) -> Option<&'static Field> {
         preview::FIELDS
             .iter()
             .find(|(owner, field)| std::ptr::eq(*owner, self) && field.name == name)
@@ -94,7 +91,7 @@ impl Type {
 
     /// The type of the objects at a path of fields, those in lists included.
     #[must_use]
-    pub(crate) fn at(&'static self, path: &[&str]) -> Option<&'static Type> {
+    pub fn at(&'static self, path: &[&str]) -> Option<&'static Type> {
         path.iter().try_fold(self, |owner, name| {
             let mut shape = &owner.field(name)?.shape;
             while let Shape::List(inner) = shape {

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use super::{Field, Shape, extensions, gardener};
-use crate::base::model::spelling::near_miss;
+use crate::model::spelling::near_miss;
 
 static FIELDS: LazyLock<HashMap<&str, Vec<&Field>>> = LazyLock::new(|| {
     let extensions = extensions::ALL.iter().flat_map(|schema| schema.types);

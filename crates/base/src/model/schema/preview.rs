@@ -1,9 +1,9 @@
 //! Fields that objects have in a preview only: no released server knows them, so they are in no
 //! other table (`docs/gardener/shoot.md#worker-capabilities`).
 
-use crate::base::model::schema::extensions::openstack::WORKER_CONFIG;
-use crate::base::model::schema::gardener::MACHINE;
-use crate::base::model::schema::{Field, Omit, Shape, Type};
+use crate::model::schema::extensions::openstack::WORKER_CONFIG;
+use crate::model::schema::gardener::MACHINE;
+use crate::model::schema::{Field, Omit, Shape, Type};
 
 /// The fields, by the type that has them.
 pub(super) static FIELDS: [(&Type, Field); 3] = [

@@ -12,9 +12,9 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashMapExt as _};
 
 use self::indexes::{Indexes, JoinedNames, NameIndex, ReferenceIndex, link_namesakes};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::natural::compare_naturally;
-use crate::base::sort::StableSort as _;
+use crate::model::cursor::Spanned;
+use crate::model::natural::compare_naturally;
+use crate::sort::StableSort as _;
 
 /// An entry of a [`SharedList`].
 pub trait Named: Clone {
@@ -23,18 +23,18 @@ pub trait Named: Clone {
 }
 
 /// An entry that takes part in matching.
-pub(crate) trait Matchable {
+pub trait Matchable {
     /// Entries with equal keys have equal results.
     fn matching_key(&self) -> impl Hash + Eq;
 }
 
 /// An entry that a NamespacedCloudProfile can have from its parent.
-pub(crate) trait Inheritable {
+pub trait Inheritable {
     fn is_inherited(&self) -> bool;
 }
 
 /// An entry that refers to provider images.
-pub(crate) trait Referencing {
+pub trait Referencing {
     fn list_references(&self) -> impl Iterator<Item = &str>;
 }
 
@@ -90,7 +90,7 @@ impl<T> SharedList<T> {
     }
 
     /// The positions of the entries that were replaced or added, in order.
-    pub(crate) fn own_positions(&self) -> impl Iterator<Item = usize> + '_ {
+    pub fn own_positions(&self) -> impl Iterator<Item = usize> + '_ {
         self.replaced.keys().copied().chain(self.shared.entries.len()..self.len())
     }
 
@@ -113,7 +113,7 @@ impl<T> SharedList<T> {
     }
 
     /// Returns the entries that are not inherited, with their positions.
-    pub(crate) fn list_defined(&self) -> Vec<(usize, &T)>
+    pub fn list_defined(&self) -> Vec<(usize, &T)>
     where
         T: Inheritable,
     {
@@ -125,7 +125,7 @@ impl<T> SharedList<T> {
     }
 
     /// Returns the entries that have any of some references, with their positions.
-    pub(crate) fn find_referencing(&self, references: &BTreeSet<&str>) -> Vec<(usize, &T)>
+    pub fn find_referencing(&self, references: &BTreeSet<&str>) -> Vec<(usize, &T)>
     where
         T: Referencing,
     {
@@ -140,7 +140,7 @@ impl<T> SharedList<T> {
 
 impl<T: Named> SharedList<T> {
     /// Returns the position of the first entry with a name.
-    pub(crate) fn position(&self, name: &str) -> Option<usize> {
+    pub fn position(&self, name: &str) -> Option<usize> {
         let shared = &self.shared.entries;
         self.shared_names()
             .find(shared, name)
@@ -148,15 +148,12 @@ impl<T: Named> SharedList<T> {
     }
 
     /// Returns the first entry with a name.
-    pub(crate) fn find(&self, name: &str) -> Option<&T> {
+    pub fn find(&self, name: &str) -> Option<&T> {
         self.get(self.position(name)?)
     }
 
     /// Returns all entries with a name, in order.
-    pub(crate) fn find_all<'l>(
-        &'l self,
-        name: &str,
-    ) -> impl Iterator<Item = &'l T> + Clone + use<'l, T> {
+    pub fn find_all<'l>(&'l self, name: &str) -> impl Iterator<Item = &'l T> + Clone + use<'l, T> {
         let shared = &self.shared.entries;
         let links = self.shared.indexes.next_namesake.get_or_init(|| link_namesakes(shared));
         let first = self.shared_names().find(shared, name);
@@ -168,10 +165,7 @@ impl<T: Named> SharedList<T> {
     }
 
     /// Returns the entries whose names contain any of some `parts`, in order.
-    pub(crate) fn find_by_name_parts(
-        &self,
-        parts: &[&str],
-    ) -> impl Iterator<Item = &T> + use<'_, T> {
+    pub fn find_by_name_parts(&self, parts: &[&str]) -> impl Iterator<Item = &T> + use<'_, T> {
         let build = || JoinedNames::new(&self.shared.entries);
         let names = self.shared.indexes.joined_names.get_or_init(build);
         let candidates = parts.iter().flat_map(|part| names.find(part));
@@ -179,14 +173,14 @@ impl<T: Named> SharedList<T> {
         self.search(candidates, has_part).into_iter().map(|(_, entry)| entry)
     }
 
-    pub(crate) fn has_duplicates(&self) -> bool {
+    pub fn has_duplicates(&self) -> bool {
         let mut added = self.added.iter().zip(self.shared.entries.len()..);
         self.shared_names().len() < self.shared.entries.len()
             || added.any(|(entry, position)| self.position(entry.name()) != Some(position))
     }
 
     /// Returns the position of the first entry with each name, in natural order.
-    pub(crate) fn sort_by_name(&self) -> Vec<usize> {
+    pub fn sort_by_name(&self) -> Vec<usize> {
         let compare = |a: &usize, b: &usize| compare_naturally(self[*a].name(), self[*b].name());
         let sort_first = |range: Range<usize>| {
             let is_first =
@@ -209,7 +203,7 @@ impl<T: Named> SharedList<T> {
     }
 
     /// Returns the position of each entry in [`Self::sort_by_name`]. A duplicate comes first.
-    pub(crate) fn rank_by_name(&self) -> Vec<usize> {
+    pub fn rank_by_name(&self) -> Vec<usize> {
         let mut ranks = vec![0; self.len()];
         for (rank, position) in self.sort_by_name().into_iter().enumerate() {
             ranks[position] = rank;
@@ -218,7 +212,7 @@ impl<T: Named> SharedList<T> {
     }
 
     /// Copies one entry for an edit, which must not rename it.
-    pub(crate) fn edit(&mut self, position: usize) -> &mut T {
+    pub fn edit(&mut self, position: usize) -> &mut T {
         let shared = &self.shared.entries;
         match shared.get(position) {
             Some(entry) => self.replaced.entry(position).or_insert_with(|| entry.clone()),
@@ -226,7 +220,7 @@ impl<T: Named> SharedList<T> {
         }
     }
 
-    pub(crate) fn push(&mut self, entry: T) {
+    pub fn push(&mut self, entry: T) {
         self.added.push(entry);
         self.added_names.insert(&self.added, self.added.len() - 1);
     }
@@ -245,7 +239,7 @@ impl<T: Named> SharedList<T> {
 
     /// Returns a list of the first entry and those with some `names`, in their order. A list with
     /// duplicates is returned whole.
-    pub(crate) fn select<'n>(&self, names: impl Iterator<Item = &'n str>) -> Self {
+    pub fn select<'n>(&self, names: impl Iterator<Item = &'n str>) -> Self {
         if self.is_empty() || self.has_duplicates() {
             return self.clone();
         }
@@ -258,7 +252,7 @@ impl<T: Named> SharedList<T> {
 
     /// Returns the position of an entry that has the same matching key as the one at `position`, and
     /// is not after it. Most entries of a large list yield one of only a few positions.
-    pub(crate) fn first_equal(&self, position: usize) -> usize
+    pub fn first_equal(&self, position: usize) -> usize
     where
         T: Matchable,
     {
@@ -277,7 +271,7 @@ impl<T: Named> SharedList<T> {
     }
 
     /// Returns at least one entry for each matching key.
-    pub(crate) fn list_distinct(&self) -> Vec<&T>
+    pub fn list_distinct(&self) -> Vec<&T>
     where
         T: Matchable,
     {

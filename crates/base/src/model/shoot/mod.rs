@@ -1,17 +1,16 @@
 //! The typed Shoot: its worker pools and the fields that depend on its profile.
 //! `gardener::shoot::validation` reads the other fields directly from the tree.
-#![allow(missing_docs)]
 
 mod worker;
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::quantity::Quantity;
-use crate::base::source::Span;
+use crate::model::cursor::{Cursor, Spanned};
+use crate::model::object::ObjectKind;
+use crate::model::quantity::Quantity;
+use crate::source::Span;
 
-pub use worker::Worker;
-pub(crate) use worker::{
-    ClusterAutoscaler, MachineControllerManager, UpdateStrategy, Volume, WorkerCri, WorkerImage,
+pub use worker::{
+    ClusterAutoscaler, MachineControllerManager, UpdateStrategy, Volume, Worker, WorkerCri,
+    WorkerImage,
 };
 
 #[derive(Clone, Debug)]
@@ -38,7 +37,7 @@ pub struct Shoot<'t> {
 }
 
 /// The values of `spec.purpose`. The first is the default.
-pub(crate) const SHOOT_PURPOSES: &[&str] =
+pub const SHOOT_PURPOSES: &[&str] =
     &["evaluation", "testing", "development", "production", "infrastructure"];
 
 /// Boxes a rarely used section to keep Shoots small.
@@ -98,7 +97,7 @@ pub struct ProviderConfig<'t> {
 impl<'t> ProfileReference<'t> {
     /// The profile that a Shoot refers to: `cloudProfile`, else `cloudProfileName`.
     #[must_use]
-    pub(crate) fn for_shoot(object: Cursor<'t>) -> Option<Self> {
+    pub fn for_shoot(object: Cursor<'t>) -> Option<Self> {
         let spec = object.field("spec");
         let reference = spec.field("cloudProfile").object(Self::read);
         reference.or_else(|| Self::named(spec.field("cloudProfileName").optional_string()))
@@ -162,13 +161,13 @@ impl<'t> Shoot<'t> {
 
     /// Reads only the region of a Shoot.
     #[must_use]
-    pub(crate) fn region_of(object: Cursor<'t>) -> &'t str {
+    pub fn region_of(object: Cursor<'t>) -> &'t str {
         *object.field("spec").field("region").string()
     }
 
     /// Reads only the Kubernetes and image versions of a Shoot.
     #[must_use]
-    pub(crate) fn versions_of(object: Cursor<'t>) -> Vec<&'t str> {
+    pub fn versions_of(object: Cursor<'t>) -> Vec<&'t str> {
         let spec = object.field("spec");
         let image =
             |pool: Cursor<'t>| pool.field("machine").field("image").field("version").string();

@@ -1,10 +1,9 @@
 //! The typed worker pool. Undocumented fields correspond to the API field of the same name.
-#![allow(missing_docs)]
 
-use crate::base::model::cursor::{Cursor, IntOrString, Spanned};
-use crate::base::model::duration::Duration;
-use crate::base::model::shoot::{KubeletReservations, ProviderConfig, box_section};
-use crate::base::source::Span;
+use crate::model::cursor::{Cursor, IntOrString, Spanned};
+use crate::model::duration::Duration;
+use crate::model::shoot::{KubeletReservations, ProviderConfig, box_section};
+use crate::source::Span;
 
 /// The entries of a string-to-string map.
 pub(crate) type StringMapEntries<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
@@ -133,7 +132,7 @@ pub struct MachineControllerManager {
 
 /// How nodes get a new version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum UpdateStrategy {
+pub enum UpdateStrategy {
     /// `AutoRollingUpdate`, the default: new machines replace old ones.
     AutoRolling,
     /// `AutoInPlaceUpdate`
@@ -146,7 +145,7 @@ impl UpdateStrategy {
     pub(crate) const ALL: [Self; 3] = [Self::AutoRolling, Self::AutoInPlace, Self::ManualInPlace];
 
     #[must_use]
-    pub(crate) const fn as_str(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::AutoRolling => "AutoRollingUpdate",
             Self::AutoInPlace => "AutoInPlaceUpdate",
@@ -155,7 +154,6 @@ impl UpdateStrategy {
     }
 
     /// The strategy that a word names.
-    #[must_use]
     pub(crate) fn parse(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|strategy| strategy.as_str() == word)
     }
@@ -207,26 +205,26 @@ impl<'t> Worker<'t> {
 
     /// `updateStrategy`, where it is a known one; unset is rolling.
     #[must_use]
-    pub(crate) fn strategy(&self) -> Option<UpdateStrategy> {
+    pub fn strategy(&self) -> Option<UpdateStrategy> {
         self.update_strategy.map_or(Some(UpdateStrategy::AutoRolling), UpdateStrategy::parse)
     }
 
     /// Whether nodes are updated in place.
     #[must_use]
-    pub(crate) fn is_in_place(&self) -> bool {
+    pub fn is_in_place(&self) -> bool {
         matches!(self.strategy(), Some(UpdateStrategy::AutoInPlace | UpdateStrategy::ManualInPlace))
     }
 
     /// The pool's own Kubernetes version.
     #[must_use]
-    pub(crate) fn kubernetes_version(&self) -> Option<Spanned<&'t str>> {
+    pub fn kubernetes_version(&self) -> Option<Spanned<&'t str>> {
         let version = self.kubernetes.as_ref()?.version;
         Some(Spanned::new(version.value?, version.span))
     }
 
     /// `volume.type`
     #[must_use]
-    pub(crate) fn volume_type(&self) -> Option<Spanned<&'t str>> {
+    pub fn volume_type(&self) -> Option<Spanned<&'t str>> {
         let volume_type = self.volume.as_ref()?.volume_type;
         Some(Spanned::new(volume_type.value?, volume_type.span))
     }

@@ -5,7 +5,7 @@ mod read;
 use std::fmt;
 use std::ops::Range;
 
-use crate::base::calendar::{days_in_month, days_to_date};
+use crate::calendar::{days_in_month, days_to_date};
 use read::{parse_timestamp, suggest_timestamp};
 
 /// A point in time since 1970-01-01T00:00:00Z. A fraction of a second counts where times are
@@ -18,7 +18,7 @@ pub struct Time {
 }
 
 /// Leap seconds are ignored.
-pub(crate) const SECONDS_PER_DAY: i64 = 86_400;
+pub const SECONDS_PER_DAY: i64 = 86_400;
 
 impl Time {
     /// Before every time that can be written.
@@ -84,7 +84,8 @@ impl serde::Serialize for Time {
 }
 
 impl Time {
-    pub(crate) fn is_midnight(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_midnight(self) -> bool {
         self.seconds.rem_euclid(SECONDS_PER_DAY) == 0
     }
 }

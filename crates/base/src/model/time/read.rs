@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{SECONDS_PER_DAY, Time, TimeFault, TimeUnit};
-use crate::base::calendar::{date_to_days, days_in_month};
+use crate::calendar::{date_to_days, days_in_month};
 
 type TimeSyntaxError = (TimeFault, Range<usize>);
 

@@ -1,5 +1,5 @@
 use super::*;
-use crate::base::calendar::date_to_days;
+use crate::calendar::date_to_days;
 
 #[test]
 fn reads_what_go_reads() {

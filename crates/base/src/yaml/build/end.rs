@@ -5,9 +5,9 @@ use std::borrow::Cow;
 use granit_parser::{Event, Parser};
 
 use super::{ParseFailure, RepairSet, TreeBuilder};
-use crate::base::text::Span;
-use crate::base::yaml::tree::{Node, NodeKind, Style};
-use crate::base::yaml::{ProblemKind, YamlDocument, alias, merge, portable, tokens};
+use crate::text::Span;
+use crate::yaml::tree::{Node, NodeKind, Style};
+use crate::yaml::{ProblemKind, YamlDocument, alias, merge, portable, tokens};
 
 impl<'s> TreeBuilder<'s> {
     /// Finishes parsing the chunk, successfully or not.

@@ -13,7 +13,7 @@ use granit_parser::{
 use super::repair::{self, RepairSet, RepairedInput, SyntaxRepair};
 use super::tree::{Anchor, NodeId, NodeKind, Style, Tag, Tree};
 use super::{ProblemKind, SyntaxProblem, YamlDocument, merge, portable, resolve, tokens};
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// The maximum nesting depth.
 pub(super) const MAX_DEPTH: usize = 100;

@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use super::scalar::is_blank;
 use super::{ExpectedNode, FallbackReason, FastParser, LONGEST_KEY};
-use crate::base::text::Span;
-use crate::base::yaml::tree::{Anchor, Style};
-use crate::base::yaml::{ProblemKind, SyntaxProblem, tokens};
+use crate::text::Span;
+use crate::yaml::tree::{Anchor, Style};
+use crate::yaml::{ProblemKind, SyntaxProblem, tokens};
 
 const SPACES: u128 = u128::from_le_bytes([b' '; 16]);
 

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::scalar::{ScannedScalar, is_blank};
 use super::{FallbackReason, FastParser, LONGEST_KEY};
-use crate::base::yaml::tree::Style;
+use crate::yaml::tree::Style;
 
 impl<'s> FastParser<'s> {
     /// Parses a flow collection and returns its end. Continuation lines must be indented beyond

@@ -11,7 +11,7 @@ use std::collections::HashMap;
 
 use super::tree::{Anchor, NodeId, Style, Tree};
 use super::{SyntaxProblem, YamlDocument, alias, merge};
-use crate::base::text::Span;
+use crate::text::Span;
 
 /// The reason for falling back to the general parser.
 pub(super) type FallbackReason = &'static str;

@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 
 use super::{FallbackReason, FastParser};
-use crate::base::short_strings::find_any;
-use crate::base::yaml::resolve::{self, ResolvedScalar};
-use crate::base::yaml::tree::Style;
+use crate::short_strings::find_any;
+use crate::yaml::resolve::{self, ResolvedScalar};
+use crate::yaml::tree::Style;
 
 /// A scalar: its text, its style, where it ends, and the colon after it if it is a key.
 pub(super) type ScannedScalar<'s> = (Cow<'s, str>, Style, usize, Option<usize>);

@@ -1,6 +1,6 @@
 //! Comments, and strings that look like comments.
 
-use crate::base::yaml::{Comment, all_comments, comments, read};
+use crate::yaml::{Comment, all_comments, comments, read};
 
 /// The comments of a text that begin with `w:`, and whether they stand alone.
 fn found(text: &str) -> Vec<(&str, bool)> {

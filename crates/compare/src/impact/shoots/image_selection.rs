@@ -1,13 +1,15 @@
 //! Resolves a worker pool against a profile.
 
-use crate::analysis::forecast::build_pool_setup;
-use crate::analysis::messages::artifacts::format_fields;
-use crate::analysis::messages::flavors::name_selection;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::compare::impact::revision::describe_selection;
-use crate::compare::impact::{ChangeValue, ProfileRevision};
-use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
-use crate::gardener::provider::lookup::MissingArtifact;
+use cpcap_analysis::forecast::build_pool_setup;
+use cpcap_analysis::forecast::list_setup_fields;
+use cpcap_analysis::messages::artifacts::format_fields;
+use cpcap_analysis::messages::flavors::name_selection;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_gardener::image_selection::{ImageSelector, PoolPlacement};
+use cpcap_gardener::provider::lookup::MissingArtifact;
+
+use crate::impact::revision::describe_selection;
+use crate::impact::{ChangeValue, ProfileRevision};
 
 /// The compatibility, flavor and provider image of a worker pool.
 #[derive(Default)]
@@ -50,7 +52,7 @@ pub(super) fn select_pool_image<'a>(
         Some(Ok(artifact)) => {
             let setup =
                 build_pool_setup(revision.usable, Some(revision.machine_type(machine)), &artifact);
-            (Some(format_fields(&setup.list_fields())), None)
+            (Some(format_fields(&list_setup_fields(&setup))), None)
         }
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),
     };

@@ -7,24 +7,24 @@ mod windows;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::forecast::{Component, ForecastSubject, Forecaster};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::config::Gates;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::{Place, Span};
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_gardener::shoot::{
+    ProfileAvailability, ShootRequest, admit_shoot, default_shoot, minimum_node_count,
+};
 use image_selection::select_pool_image;
 use readable::ReadableShootParts;
 use windows::ShootWindows;
 
-use crate::analysis::forecast::{Component, ForecastSubject, Forecaster};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::config::Gates;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::{Place, Span};
-use crate::compare::impact::users::AffectedPool;
-use crate::compare::impact::{
+use crate::impact::users::AffectedPool;
+use crate::impact::{
     ArtifactReplacement, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactDetail,
     ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision, RejectionScope,
-};
-use crate::gardener::maintenance::Cluster;
-use crate::gardener::shoot::{
-    ProfileAvailability, ShootRequest, admit_shoot, default_shoot, minimum_node_count,
 };
 
 /// One revision of a Shoot.

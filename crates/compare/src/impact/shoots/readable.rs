@@ -3,11 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::unreadable_fields::UnreadableFields;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::shoots::ShootRevision;
+use cpcap_analysis::landscape::unreadable_fields::UnreadableFields;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::revisions::Revisions;
+
+use crate::impact::shoots::ShootRevision;
 
 /// The parts of a Shoot that are readable in both revisions.
 pub(super) struct ReadableShootParts<'a> {

@@ -1,9 +1,10 @@
 //! Finds the direction and the classification of a Shoot's new version.
 
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{ChangeValue, ImpactEntryKind, ProfileRevision, VersionStep};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+
+use crate::impact::{ChangeValue, ImpactEntryKind, ProfileRevision, VersionStep};
 
 /// Returns `None` unless `values` are two Kubernetes versions, or two images with their versions.
 pub(super) fn compare(

@@ -2,11 +2,12 @@
 
 use std::cell::OnceCell;
 
+use cpcap_analysis::forecast::{Component, ForecastSubject, Forecaster, NextWindow};
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::Place;
+
 use super::ShootComparison;
-use crate::analysis::forecast::{Component, ForecastSubject, Forecaster, NextWindow};
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::Place;
-use crate::compare::impact::updates::describe_update;
+use crate::impact::updates::describe_update;
 
 /// The next window of each revision of a Shoot under each revision of its profile, computed on
 /// first use.

@@ -9,18 +9,19 @@
 //! - a Secret or ConfigMap whose content the change edits;
 //! - a user of a removed profile entry, if the change moves that user to another entry.
 
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT, SECRET};
+use cpcap_analysis::neighbors::references::{
+    is_registration, list_registered_types, list_required_types,
+};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+
 use super::edits::{ObjectEdit, list_strings};
 use super::location::{is_about_field, resolve_path};
 use super::quotas::{QUOTA, Quotas, RESOURCE_QUOTA};
 use super::reason::{MissingObject, Reason};
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT, SECRET};
-use crate::analysis::neighbors::references::{
-    is_registration, list_registered_types, list_required_types,
-};
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::compare::plan::pairing::PairedRevisions;
+use crate::plan::pairing::PairedRevisions;
 
 pub(super) const NAMESPACE: &str = "Namespace";
 

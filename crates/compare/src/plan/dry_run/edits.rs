@@ -3,20 +3,20 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use serde_json::Value as Json;
-
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::analysis::neighbors::object::{
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_analysis::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, SECRET_BINDING, list_objects,
 };
-use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::finding::Subject;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::pairing::subtract;
-use crate::base::source::Place;
-use crate::base::source::units::UnitId;
-use crate::compare::plan::pairing::PairedRevisions;
+use cpcap_base::deployment::{ApplyMode, OwnedObjectKey};
+use cpcap_base::finding::Subject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::pairing::subtract;
+use cpcap_base::source::Place;
+use cpcap_base::source::units::UnitId;
+use serde_json::Value as Json;
+
+use crate::plan::pairing::PairedRevisions;
 
 /// An added, modified or removed object.
 pub(super) struct ObjectEdit<'a> {

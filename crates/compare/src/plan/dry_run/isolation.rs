@@ -3,16 +3,17 @@
 use std::cell::OnceCell;
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_apply::{ObjectChange, Store, is_rejection, simulate_changes};
+use cpcap_base::config::Settings;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+
 use super::edits::SimulatedObject;
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::{ObjectChange, Store, is_rejection, simulate_changes};
-use crate::base::config::Settings;
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::compare::plan::pairing::PairedRevisions;
+use crate::plan::pairing::PairedRevisions;
 
 /// Simulates the changes to one kind, while the other kinds stay as they are stored.
-pub(in crate::compare::plan) struct IsolatedSimulation<'d, 'a> {
+pub(in crate::plan) struct IsolatedSimulation<'d, 'a> {
     paired: &'d PairedRevisions<'a>,
     changes: &'d [ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
@@ -23,7 +24,7 @@ pub(in crate::compare::plan) struct IsolatedSimulation<'d, 'a> {
 
 impl<'d, 'a> IsolatedSimulation<'d, 'a> {
     /// `changes` start with the pairs, in the same order.
-    pub(in crate::compare::plan) fn new(
+    pub(in crate::plan) fn new(
         paired: &'d PairedRevisions<'a>,
         changes: &'d [ObjectChange<'a>],
         exports: &'a [DecodedObject<'a>],

@@ -1,11 +1,11 @@
 //! Finds the line of a manifest that a message of the API server is about.
 
-use crate::analysis::neighbors::object::InputObject;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::base::yaml::NodeValue;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeValue;
 
 /// Returns the first field path in a message, such as `spec.provider.workers[0].minimum`.
 pub(super) fn find_field_path(message: &str) -> Option<&str> {

@@ -20,20 +20,20 @@ mod stored;
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use cpcap_base::finding::{Finding, Origin, Subject};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Place;
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value as Json;
 
 use super::ChangedObject;
 use super::pairing::PairedRevisions;
-use crate::base::finding::{Finding, Origin, Subject};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Place;
-use crate::compare::plan::results::diagnostics::Diagnostic;
+use crate::plan::results::diagnostics::Diagnostic;
 
 pub(super) use isolation::IsolatedSimulation;
-pub(crate) use request::{DryRunRequest, DryRunVerb};
-pub(crate) use review::is_refutable;
+pub use request::{DryRunRequest, DryRunVerb};
+pub use review::is_refutable;
 
 use edits::list_edits;
 use quotas::Quotas;
@@ -42,10 +42,10 @@ use review::{ObjectReview, ReviewContext};
 use stored::StoredObjects;
 
 /// The code of a note about an object that the API server accepts.
-pub(crate) const DRY_RUN_ACCEPTED: &str = "check/dry-run-accepted";
+pub const DRY_RUN_ACCEPTED: &str = "check/dry-run-accepted";
 
 /// The API server of a garden.
-pub(crate) trait DryRunServer {
+pub trait DryRunServer {
     /// Returns the answers in order, up to and including the first [`DryRunAnswer::Failed`].
     fn send(&self, requests: &[&DryRunRequest]) -> Vec<DryRunAnswer>;
 
@@ -54,7 +54,7 @@ pub(crate) trait DryRunServer {
 }
 
 /// What became of one request. Its texts come from the server.
-pub(crate) enum DryRunAnswer {
+pub enum DryRunAnswer {
     Accepted {
         warnings: Vec<String>,
     },
@@ -70,7 +70,7 @@ pub(crate) enum DryRunAnswer {
 /// What the dry run says about a changed object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum DryRunOutcome {
+pub enum DryRunOutcome {
     /// The API server accepts it.
     Accepted,
     /// The API server rejects it.
@@ -84,7 +84,7 @@ pub(crate) enum DryRunOutcome {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct DryRunResult {
+pub struct DryRunResult {
     pub subject: Arc<Subject>,
     /// The location of the object's name.
     pub place: Place,
@@ -100,17 +100,17 @@ pub(crate) struct DryRunResult {
 }
 
 /// The dry run of one landscape.
-pub(crate) struct ServerDryRun<'s> {
+pub struct ServerDryRun<'s> {
     server: &'s dyn DryRunServer,
     results: RefCell<Vec<DryRunResult>>,
 }
 
 impl<'s> ServerDryRun<'s> {
-    pub(crate) fn new(server: &'s dyn DryRunServer) -> Self {
+    pub fn new(server: &'s dyn DryRunServer) -> Self {
         Self { server, results: RefCell::default() }
     }
 
-    pub(crate) fn take_results(&self) -> Vec<DryRunResult> {
+    pub fn take_results(&self) -> Vec<DryRunResult> {
         self.results.take()
     }
 

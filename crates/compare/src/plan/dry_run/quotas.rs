@@ -1,14 +1,14 @@
 //! Finds the quotas that several Shoots of a change draw on. Each may fit alone, but not together.
 
+use cpcap_analysis::messages::join_truncated;
+use cpcap_analysis::neighbors::object::{InputObject, SHOOT};
+use cpcap_analysis::neighbors::references::{ReferenceTarget, ShootReference};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::qualified_name;
 use serde_json::Value as Json;
 
 use super::edits::{ObjectEdit, to_json};
 use super::stored::StoredObjects;
-use crate::analysis::messages::join_truncated;
-use crate::analysis::neighbors::object::{InputObject, SHOOT};
-use crate::analysis::neighbors::references::{ReferenceTarget, ShootReference};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::qualified_name;
 
 pub(super) const QUOTA: &str = "Quota";
 pub(super) const RESOURCE_QUOTA: &str = "ResourceQuota";

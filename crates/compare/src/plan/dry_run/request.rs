@@ -1,18 +1,18 @@
 //! Decides whether a changed object can be sent to the API server, and how.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::neighbors::object::{CONFIG_MAP, InputObject, SECRET, has_placeholder};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::API_VERSION;
+use cpcap_base::source::Sources;
+use cpcap_base::yaml;
+use cpcap_gardener::apply::find_applier;
 use serde_json::Value as Json;
 
 use super::edits::{ObjectEdit, list_strings, to_json};
 use super::quotas::RESOURCE_QUOTA;
 use super::stored::StoredObjects;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, SECRET, has_placeholder};
-use crate::base::deployment::ApplyMode;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::API_VERSION;
-use crate::base::source::Sources;
-use crate::base::yaml;
-use crate::gardener::apply::find_applier;
 
 /// kubectl would take an object with `items` for a List, and send whatever is in it.
 const TOP_LEVEL_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "status"];
@@ -20,13 +20,13 @@ const BINDING_FIELDS: [&str; 7] =
     ["apiVersion", "credentialsRef", "kind", "metadata", "provider", "quotas", "secretRef"];
 
 /// One profile, Shoot or binding.
-pub(crate) struct DryRunRequest {
+pub struct DryRunRequest {
     pub manifest: Json,
     pub verb: DryRunVerb,
 }
 
 #[derive(PartialEq)]
-pub(crate) enum DryRunVerb {
+pub enum DryRunVerb {
     Create,
     Replace,
     ClientSideApply,

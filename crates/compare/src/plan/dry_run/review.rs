@@ -2,6 +2,14 @@
 
 use std::sync::Arc;
 
+use cpcap_analysis::neighbors::object::SHOOT;
+use cpcap_apply::is_rejection;
+use cpcap_base::coverage::{CoverageGap, NO_DRY_RUN};
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::source::{Place, Span};
+use cpcap_linter::rules::change::dry_run_order;
+
 use super::dependencies::{Dependencies, NAMESPACE};
 use super::edits::ObjectEdit;
 use super::isolation::IsolatedSimulation;
@@ -9,15 +17,8 @@ use super::location::{find_field_path, is_about_field, locate_edits, locate_path
 use super::quotas::Quotas;
 use super::request::SkipReason;
 use super::{DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunResult};
-use crate::analysis::neighbors::object::SHOOT;
-use crate::apply::is_rejection;
-use crate::base::coverage::{CoverageGap, NO_DRY_RUN};
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::source::{Place, Span};
-use crate::compare::plan::pairing::PairedRevisions;
-use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::linter::rules::change::dry_run_order;
+use crate::plan::pairing::PairedRevisions;
+use crate::plan::results::diagnostics::Diagnostic;
 
 const REJECTED: &str = "check/dry-run-rejected";
 /// How many reasons are shown for one object.
@@ -25,7 +26,7 @@ const MAX_REASONS: usize = 10;
 
 /// Whether a successful dry run refutes a finding. The server gets no YAML, and a patch merges list
 /// entries of the same name before they are validated.
-pub(crate) fn is_refutable(finding: &Finding) -> bool {
+pub fn is_refutable(finding: &Finding) -> bool {
     is_server_error(finding) && finding.error_type != Some(ErrorType::Duplicate)
 }
 

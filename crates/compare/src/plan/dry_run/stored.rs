@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 use std::rc::Rc;
 
+use cpcap_analysis::neighbors::object::SECRET_BINDING;
 use serde_json::Value as Json;
 
 use super::DryRunServer;
-use crate::analysis::neighbors::object::SECRET_BINDING;
 
 /// The objects of one resource in one namespace, or why they could not be read.
 type Listing = Result<Rc<Vec<Json>>, String>;

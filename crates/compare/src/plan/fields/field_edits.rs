@@ -2,29 +2,30 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::join_truncated;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::config::Preview;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::edit_path::EditPath;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::pairing::{PairedMember, pair_by_key};
-use crate::base::revisions::{Revisions, Side};
-use crate::base::secrets::ValueContext;
-use crate::base::source::{FileId, Place};
-use crate::base::yaml::NodeValue;
-use crate::compare::impact::{Impact, ImpactKind};
-use crate::compare::plan::fields::field_classes::is_routine;
-use crate::compare::plan::fields::unoffered_regions::find_removed_regions;
-use crate::compare::plan::{ChangedObject, FieldEdit};
-use crate::gardener::apply::field_at;
-use crate::gardener::provider::setting_lists::to_json;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::join_truncated;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::config::Preview;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::pairing::{PairedMember, pair_by_key};
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::secrets::ValueContext;
+use cpcap_base::source::{FileId, Place};
+use cpcap_base::yaml::NodeValue;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::provider::setting_lists::to_json;
+
+use crate::impact::{Impact, ImpactKind};
+use crate::plan::fields::field_classes::is_routine;
+use crate::plan::fields::unoffered_regions::find_removed_regions;
+use crate::plan::{ChangedObject, FieldEdit};
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
 /// additions and removals are described. Any other field is not analyzed.
 struct FieldTable {
-    /// An [`Impact`](crate::compare::impact::Impact) describes the edit.
+    /// An [`Impact`](crate::impact::Impact) describes the edit.
     described: &'static [&'static str],
     /// The effect is analyzed, and the edit is listed with both values.
     listed: &'static [&'static str],

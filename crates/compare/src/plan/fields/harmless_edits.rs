@@ -1,9 +1,9 @@
 //! Recognizes the annotations and switches whose effect is harmless, or is shown in the node plan.
 
+use cpcap_base::revisions::Revisions;
 use serde_json::Value;
 
-use crate::base::revisions::Revisions;
-use crate::compare::plan::FieldEdit;
+use crate::plan::FieldEdit;
 
 /// The domains of the annotations that Gardener, its extensions or a deployer act on.
 const INTERPRETED_DOMAINS: [&str; 6] =

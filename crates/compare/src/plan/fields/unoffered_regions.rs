@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::revisions::Revisions;
 use serde_json::Value;
-
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::revisions::Revisions;
 
 /// Returns those regions, if `images` differ in nothing else. `images` are the two revisions of
 /// `providerConfig.machineImages`.

@@ -2,17 +2,18 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::Snapshot;
-use crate::analysis::Uncertainty;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::base::coverage::CoverageGap;
-use crate::base::source::FileId;
-use crate::compare::plan::ChangeState;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::pairs::recreated::RecreatedShoots;
-use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::gardener::shoot::edit_depends_on_profile;
-use crate::linter::lint::hidden_profiles::report_hidden_profile;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::Uncertainty;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::source::FileId;
+use cpcap_gardener::shoot::edit_depends_on_profile;
+use cpcap_linter::lint::hidden_profiles::report_hidden_profile;
+
+use crate::plan::ChangeState;
+use crate::plan::pairs::objects::ObjectPair;
+use crate::plan::pairs::recreated::RecreatedShoots;
+use crate::plan::results::diagnostics::Diagnostic;
 
 /// Whether the profile or parent of an object can decide the result of its change.
 fn depends_on_profile<'a>(pair: &ObjectPair<'a>, recreated: &RecreatedShoots<'a>) -> bool {

@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
-use crate::analysis::Snapshot;
-use crate::base::config::risk::RiskKind;
-use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{
+use cpcap_analysis::Snapshot;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::diagnostic::DiagnosticKind;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::revisions::Revisions;
+
+use crate::impact::{
     Impact, ImpactEntry, ImpactEntryKind, ReleaseImpact, ShootRisk, UnseenHarm,
     list_potential_risks, merge_risks,
 };
-use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::compare::plan::{ChangeState, ChangedObject};
+use crate::plan::results::diagnostics::Diagnostic;
+use crate::plan::{ChangeState, ChangedObject};
 
 /// The code of the note.
 const NO_SHOOTS: &str = "input/no-shoots";

@@ -2,16 +2,18 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::messages::{group_by_key, quoted};
-use crate::analysis::namesakes::{advise_namespace, lacks_namespace};
-use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE};
-use crate::base::message::Message;
-use crate::base::source::Sources;
-use crate::compare::plan::ChangeState;
-use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::namesakes::{advise_namespace, lacks_namespace};
+use cpcap_base::coverage::{CoverageGap, MISSING_NAMESPACE};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_base::source::Sources;
+
+use crate::plan::ChangeState;
+use crate::plan::gaps::stored_coverage::report_gap;
+use crate::plan::pairs::objects::ObjectPair;
+use crate::plan::results::diagnostics::{Diagnostic, Diagnostics};
 
 /// A Shoot that gains or loses its namespace may well stay the same one. Takes it out of `pairs`,
 /// where it is a deletion and a creation.

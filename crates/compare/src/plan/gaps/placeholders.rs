@@ -3,19 +3,20 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::{ObjectId, ObjectKey};
-use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, PlaceholderValue};
-use crate::analysis::messages::{describe_object, join_with_and, truncate_list};
-use crate::base::coverage::{CoverageGap, PLACEHOLDER, UNCHANGED_PLACEHOLDER};
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::path::FieldPath;
-use crate::base::text::Substitution;
-use crate::compare::plan::fields::field_edits::list_value_edits;
-use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::pairs::recreated::RecreatedShoots;
-use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::{ObjectId, ObjectKey};
+use cpcap_analysis::landscape::placeholders::{PLACEHOLDER_HELP, PlaceholderValue};
+use cpcap_analysis::messages::{describe_object, join_with_and, truncate_list};
+use cpcap_base::coverage::{CoverageGap, PLACEHOLDER, UNCHANGED_PLACEHOLDER};
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::text::Substitution;
+
+use crate::plan::fields::field_edits::list_value_edits;
+use crate::plan::gaps::stored_coverage::report_gap;
+use crate::plan::pairs::objects::ObjectPair;
+use crate::plan::pairs::recreated::RecreatedShoots;
+use crate::plan::results::diagnostics::{Diagnostic, Diagnostics};
 
 const MAX_LISTED: usize = 3;
 
@@ -178,7 +179,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         gaps: &mut Diagnostics,
     ) {
         let rejected: HashSet<_> =
-            errors.iter().map(crate::base::finding::Finding::subject_id).collect();
+            errors.iter().map(cpcap_base::finding::Finding::subject_id).collect();
         let mut explained = HashSet::new();
         for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
             let Some(new) = pair.new.filter(|new| !self.failed.contains(&new.object_id())) else {

@@ -3,18 +3,19 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::messages::{describe_object, join_truncated, quoted};
-use crate::analysis::namesakes::{StoredNamesakes, advise_key, describe_candidates, lacks_name};
-use crate::apply::OutdatedExports;
-use crate::base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
-use crate::base::finding::{Finding, Label, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::source::Sources;
-use crate::compare::plan::pairs::deletions::decide_deletion;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::compare::plan::{ChangeState, DeletionOutcome};
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::messages::{describe_object, join_truncated, quoted};
+use cpcap_analysis::namesakes::{StoredNamesakes, advise_key, describe_candidates, lacks_name};
+use cpcap_apply::OutdatedExports;
+use cpcap_base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
+use cpcap_base::finding::{Finding, Label, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::source::Sources;
+
+use crate::plan::pairs::deletions::decide_deletion;
+use crate::plan::pairs::objects::ObjectPair;
+use crate::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use crate::plan::{ChangeState, DeletionOutcome};
 
 /// The code of the note about an export that is older than the base.
 const OUTDATED_EXPORT: &str = "input/outdated-export";

@@ -1,20 +1,21 @@
 //! Reports the changes that only the webhook of an extension can validate, for which cpcap has no rules.
 //! An edit within such an extension's configuration is shown for review instead.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{join_with_and, quoted};
-use crate::base::config::ProviderRules;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
-use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind};
-use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::gardener::provider;
-use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
-use crate::linter::rules::provider::unknown_type;
-use crate::linter::rules::shoot::unchecked_extension;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{join_with_and, quoted};
+use cpcap_base::config::ProviderRules;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::Finding;
+use cpcap_gardener::provider;
+use cpcap_gardener::shoot::unknown_extensions::find_unknown_extensions;
+use cpcap_linter::rules::provider::unknown_type;
+use cpcap_linter::rules::shoot::unchecked_extension;
+
+use crate::impact::{Impact, ImpactEntryKind, ImpactKind};
+use crate::plan::gaps::stored_coverage::report_gap;
+use crate::plan::pairs::objects::ComparedRevisions;
+use crate::plan::results::diagnostics::Diagnostic;
+use crate::plan::{ChangeState, ChangedObject};
 
 const HELP: &str = "`--server-dry-run` asks the extension's webhook, if it has one";
 

@@ -3,16 +3,17 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::first_unreadable_field;
-use crate::analysis::uses::required_fields::{self, RequiredFields};
-use crate::base::finding::{Finding, Origin};
-use crate::base::model::path::FieldPath;
-use crate::compare::plan::gaps::placeholders::PlaceholderReview;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removed_objects};
-use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
+use cpcap_analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
+use cpcap_analysis::uses::required_fields::{self, RequiredFields};
+use cpcap_base::finding::{Finding, Origin};
+use cpcap_base::model::path::FieldPath;
+
+use crate::plan::gaps::placeholders::PlaceholderReview;
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair, removed_objects};
+use crate::plan::results::question::{OpenQuestion, OpenReason};
 
 /// An object and the path of an unreadable value.
 type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);

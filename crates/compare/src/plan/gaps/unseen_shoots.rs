@@ -2,27 +2,26 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::base::config::risk::RiskKind;
-use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
-use crate::base::finding::Finding;
-use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{
-    Impact, ImpactCause, ImpactEntryKind, ImpactKind, find_expiration_risk,
-};
-use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::pairs::removals::Removal;
-use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::compare::plan::{ChangeState, ChangedObject, LossOwner};
-use crate::gardener::maintenance::Strategy;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
+use cpcap_analysis::messages::{join_truncated, quoted};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::coverage::{CoverageGap, PARTIAL_FLEET};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineImage};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::maintenance::Strategy;
+
+use crate::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, find_expiration_risk};
+use crate::plan::gaps::stored_coverage::report_gap;
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::plan::pairs::removals::Removal;
+use crate::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use crate::plan::{ChangeState, ChangedObject, LossOwner};
 
 const MAX_LISTED: usize = 3;
 const READ_ALL_HELP: &str = "check with the right to list Shoots in all namespaces, or pass an \
@@ -52,7 +51,7 @@ pub(crate) fn find_unseen_users<'a>(
         return gaps;
     }
     let rejected: HashSet<_> =
-        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
+        rejections.iter().map(cpcap_base::finding::Finding::subject_id).collect();
     for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
         let Some(item) = pair.item().filter(|item| {
             item.object.kind != ObjectKind::Shoot && !rejected.contains(&item.subject_id())

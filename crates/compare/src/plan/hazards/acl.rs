@@ -2,10 +2,11 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::cidr::{Cidr, CidrSet};
+
 use super::{Harm, HarmfulEdit, find_extension};
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
-use crate::gardener::cidr::{Cidr, CidrSet};
 
 const EXTENSION: &str = "spec.extensions[acl]";
 const RANGES: &str = "spec.extensions[acl].providerConfig.rule.cidrs";

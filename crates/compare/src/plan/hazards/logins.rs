@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::{ManifestText, ValueContext};
+use cpcap_gardener::apply::field_at;
+
 use super::{Harm, HarmfulEdit, find_extension};
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::{ManifestText, ValueContext};
-use crate::gardener::apply::field_at;
 
 /// Each section that configures a login, and the field without which it has no effect.
 const LOGINS: [(&str, &str); 2] = [

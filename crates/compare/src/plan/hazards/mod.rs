@@ -6,18 +6,19 @@ mod pools;
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::config::Deployment;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::SHOOT_PURPOSES;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{ChangedObject, FieldEdit, Harm, NodePlan, ShootHazards, ShootPlan};
-use crate::gardener::apply::controller_edits::{ControllerEdit, list_controller_edits};
-use crate::gardener::apply::field_at;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::config::Deployment;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::SHOOT_PURPOSES;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_gardener::apply::controller_edits::{ControllerEdit, list_controller_edits};
+use cpcap_gardener::apply::field_at;
+
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::plan::{ChangedObject, FieldEdit, Harm, NodePlan, ShootHazards, ShootPlan};
 
 const PURPOSE: &str = "spec.purpose";
 
@@ -34,7 +35,7 @@ pub(super) fn add_hazards<'a>(
     objects: &mut [ChangedObject<'a>],
 ) {
     let rejected: HashSet<_> =
-        rejections.iter().map(crate::base::finding::Finding::subject_id).collect();
+        rejections.iter().map(cpcap_base::finding::Finding::subject_id).collect();
     let plans: HashMap<_, _> =
         nodes.shoots.iter().map(|plan| (plan.item.object_id(), plan)).collect();
     let updates: HashMap<_, _> = pairs

@@ -2,15 +2,16 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::nodes::PoolState;
+use cpcap_gardener::shoot::unmanaged::read_shoot;
+
 use super::Harm;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::compare::plan::ShootPlan;
-use crate::gardener::apply::field_at;
-use crate::gardener::nodes::PoolState;
-use crate::gardener::shoot::unmanaged::read_shoot;
+use crate::plan::ShootPlan;
 
 /// Reports a pool if the change starts such a rollout, or permits one for the first time.
 pub(super) fn find_outages(

@@ -6,21 +6,20 @@ mod shoots;
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
-use crate::base::model::edit_path::EditPath;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::compare::plan::fields::harmless_edits::has_known_effect;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::results::diagnostics::Diagnostics;
-use crate::compare::plan::units::find_endangered_shoots;
-use crate::compare::plan::{
-    ChangeState, ChangedObject, FieldEdit, NodePlan, ShootEvent, ShootPlan,
-};
-use crate::gardener::nodes::{CauseKind, NodeCause, NodeTiming, PoolChange};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_gardener::nodes::{CauseKind, NodeCause, NodeTiming, PoolChange};
+
+use crate::plan::fields::harmless_edits::has_known_effect;
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::plan::results::diagnostics::Diagnostics;
+use crate::plan::units::find_endangered_shoots;
+use crate::plan::{ChangeState, ChangedObject, FieldEdit, NodePlan, ShootEvent, ShootPlan};
 
 /// The profile fields whose only effect is on the nodes of Shoots.
 const PROFILE_FIELDS: [&str; 3] = [
@@ -54,7 +53,7 @@ impl<'a> NodePlan<'a> {
     pub(super) fn account_for_unapplied(&mut self, gaps: &Diagnostics, sources: &Sources) {
         let unapplied = gaps.list_notes(CoverageGap::NotApplied);
         let unapplied: HashSet<_> =
-            unapplied.map(crate::base::finding::Finding::subject_id).collect();
+            unapplied.map(cpcap_base::finding::Finding::subject_id).collect();
         for shoot in &mut self.shoots {
             if !unapplied.contains(&shoot.item.subject_id()) {
                 continue;

@@ -3,11 +3,12 @@
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::hash::Hash;
 
-use crate::base::model::shoot::Shoot;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::compare::plan::{ShootEvent, ShootPlan};
-use crate::gardener::nodes::ShootState;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_gardener::nodes::ShootState;
+
+use crate::plan::{ShootEvent, ShootPlan};
 
 /// Pairs each removed pool with the most similar added one, and returns their names. A pool that
 /// cannot have nodes loses none, and replaces none.

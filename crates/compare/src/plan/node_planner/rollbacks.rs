@@ -2,14 +2,14 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::apply::{LAST_APPLIED, field_at};
+use cpcap_gardener::nodes::{PoolState, ShootState};
 use serde_json::Value;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::version::Version;
-use crate::compare::plan::ImageRollback;
-use crate::gardener::apply::{LAST_APPLIED, field_at};
-use crate::gardener::nodes::{PoolState, ShootState};
+use crate::plan::ImageRollback;
 
 /// `stored` must come from an export. A version that is lower than in `old_manifest` is intended.
 pub(super) fn find_image_rollbacks(

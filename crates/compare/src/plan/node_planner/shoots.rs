@@ -2,39 +2,40 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::renames::find_renamed_pools;
-use super::rollbacks::find_image_rollbacks;
-use crate::analysis::forecast::{ForecastSubject, Forecaster};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::forecast::{ForecastSubject, Forecaster};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileObjects, first_unreadable_field,
 };
-use crate::analysis::uses::in_use::has_full_versions;
-use crate::analysis::uses::required_fields::changed_unreadable_field;
-use crate::apply::KeptFields;
-use crate::base::config::Settings;
-use crate::base::deployment::ApplyMode;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileId, Sources};
-use crate::base::threads;
-use crate::compare::plan::pairs::deletions::decide_deletion;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{ChangeState, ShootEvent, ShootPlan};
-use crate::gardener::apply::{ShootVersions, VersionField, field_at, has_unresolved_versions};
-use crate::gardener::maintenance::Maintenance;
-use crate::gardener::nodes::{
+use cpcap_analysis::uses::in_use::has_full_versions;
+use cpcap_analysis::uses::required_fields::changed_unreadable_field;
+use cpcap_apply::KeptFields;
+use cpcap_base::config::Settings;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::shoot::{SHOOT_PURPOSES, Shoot};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_base::threads;
+use cpcap_gardener::apply::{ShootVersions, VersionField, field_at, has_unresolved_versions};
+use cpcap_gardener::maintenance::Maintenance;
+use cpcap_gardener::nodes::{
     ComparisonScope, PoolChange, PoolState, ProfileNodeSettings, ShootState, compare_hibernation,
     compare_pools, create_pools, delete_pools, find_removed_pools, list_maintenance_effects,
     requests_maintenance,
 };
-use crate::gardener::shoot::unmanaged::read_shoot;
-use crate::gardener::shoot::{
+use cpcap_gardener::shoot::unmanaged::read_shoot;
+use cpcap_gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
+
+use super::renames::find_renamed_pools;
+use super::rollbacks::find_image_rollbacks;
+use crate::plan::pairs::deletions::decide_deletion;
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::plan::{ChangeState, ShootEvent, ShootPlan};
 
 /// Fewer Shoots than this are not worth a thread.
 const SHOOTS_PER_TASK: usize = 256;

@@ -2,16 +2,17 @@
 
 use std::collections::HashMap;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::edit_path::EditPath;
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ValueContext;
-use crate::base::source::{FileId, Place};
-use crate::base::yaml::NodeValue;
-use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit};
-use crate::gardener::apply::merge_key;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::ValueContext;
+use cpcap_base::source::{FileId, Place};
+use cpcap_base::yaml::NodeValue;
+use cpcap_gardener::apply::merge_key;
+
+use crate::plan::pairs::objects::ComparedRevisions;
+use crate::plan::{ChangeState, ChangedObject, FieldEdit};
 
 pub(crate) fn list_extensions<'a>(
     objects: &mut [ChangedObject<'a>],

@@ -2,16 +2,17 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::in_use::RemovedVersions;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::compare::plan::DeletionOutcome;
-use crate::gardener::apply::field_at;
-use crate::gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::in_use::RemovedVersions;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::nodes::{DeletionObstacle, find_deletion_obstacle};
+
+use crate::plan::DeletionOutcome;
 
 /// The annotations that tell Flux, Helm and Argo CD to keep an object whose manifest is removed.
 const KEEP_ANNOTATIONS: [(&str, &str); 3] = [

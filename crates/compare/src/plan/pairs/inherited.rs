@@ -3,15 +3,14 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_base::model::natural::natural_all;
+use cpcap_base::sort::StableSort as _;
+
 use super::losses::{merge_project_losses, remove_inherited};
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::base::model::natural::natural_all;
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::{
-    ChangeMerger, Impact, ImpactKind, merge_release_impacts, merge_risks,
-};
-use crate::compare::plan::{ChangeState, ChangedObject};
+use crate::impact::{ChangeMerger, Impact, ImpactKind, merge_release_impacts, merge_risks};
+use crate::plan::{ChangeState, ChangedObject};
 
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
 /// on its own entries.

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::config::risk::RiskKind;
-use crate::base::sort::StableSort;
-use crate::compare::impact::{ProfileLoss, ReleaseEffect, ReleaseEffectKind, ReleaseImpact};
-use crate::compare::plan::ChangedObject;
-use crate::gardener::flavor_map::losses::LossKind;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::sort::StableSort;
+use cpcap_gardener::flavor_map::losses::LossKind;
+
+use crate::impact::{ProfileLoss, ReleaseEffect, ReleaseEffectKind, ReleaseImpact};
+use crate::plan::ChangedObject;
 
 /// A result of one comparison, which another may have found too.
 #[derive(Clone, Copy)]
@@ -26,7 +27,7 @@ impl<'e, 'a> LossEvidence<'e, 'a> {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum LossOwner<'a> {
+pub enum LossOwner<'a> {
     /// A change of compatibility or of a provider image.
     Change,
     /// `change/unbootable-pair`.
@@ -77,7 +78,8 @@ impl<'a> ChangedObject<'a> {
     }
 
     /// Lists the losses that `owner` describes.
-    pub(crate) fn list_losses_of(&self, owner: &LossOwner<'a>) -> Vec<&ProfileLoss<'a>> {
+    #[doc(hidden)]
+    pub fn list_losses_of(&self, owner: &LossOwner<'a>) -> Vec<&ProfileLoss<'a>> {
         let losses = self.losses.iter();
         losses.filter(|lost| self.find_loss_owner(LossEvidence::Map(lost)) == *owner).collect()
     }

@@ -2,8 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::base::grouping::group_by_key;
-use crate::compare::impact::ProfileLoss;
+use cpcap_base::grouping::group_by_key;
+
+use crate::impact::ProfileLoss;
 
 /// Keeps the losses of a child that its `parent` does not have.
 pub(super) fn remove_inherited(losses: &mut Vec<ProfileLoss<'_>>, parent: &[ProfileLoss<'_>]) {

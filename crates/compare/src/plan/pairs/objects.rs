@@ -2,44 +2,45 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::analysis::Snapshot;
-use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
-use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
-use crate::base::config::Settings;
-use crate::base::model::object::ObjectKind;
-use crate::base::pool::Detach as _;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::base::threads;
-use crate::compare::impact::{
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::forecast::{ProfileEdits, ProfileEditsCache};
+use cpcap_analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
+use cpcap_base::config::Settings;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::pool::Detach as _;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_base::threads;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::matching::Matcher;
+
+use crate::impact::{
     self, AffectedPool, CompareOptions, Impact, InheritedResults, ObjectImpact, ProfileRevision,
     ReferencingShoot, SharedResults,
 };
-use crate::compare::plan::fields::field_edits::add_field_edits;
-use crate::compare::plan::pairs::deletions::UndeletedShoot;
-use crate::compare::plan::pairs::inherited::{self, compare_names};
-use crate::compare::plan::pairs::projects::add_project_effects;
-use crate::compare::plan::pairs::removals::Removal;
-use crate::compare::plan::pairs::selection::FileSelection;
-use crate::compare::plan::pairs::shoots::compare_shoots;
-use crate::compare::plan::pairs::stored_shoots::StoredShoots;
-use crate::compare::plan::pairs::synchronized_images::take_uncertain_risks;
-use crate::compare::plan::pairs::unchanged_children::{
+use crate::plan::fields::field_edits::add_field_edits;
+use crate::plan::pairs::deletions::UndeletedShoot;
+use crate::plan::pairs::inherited::{self, compare_names};
+use crate::plan::pairs::projects::add_project_effects;
+use crate::plan::pairs::removals::Removal;
+use crate::plan::pairs::selection::FileSelection;
+use crate::plan::pairs::shoots::compare_shoots;
+use crate::plan::pairs::stored_shoots::StoredShoots;
+use crate::plan::pairs::synchronized_images::take_uncertain_risks;
+use crate::plan::pairs::unchanged_children::{
     Family, UnchangedChild, group_by_parent, merge_profiles,
 };
-use crate::compare::plan::pairs::unreadable::HiddenObjects;
-use crate::compare::plan::results::changed::UncertainRisks;
-use crate::compare::plan::results::merged_profiles::ChildRevisions;
-use crate::compare::plan::results::question::OpenQuestion;
-use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences};
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::matching::Matcher;
+use crate::plan::pairs::unreadable::HiddenObjects;
+use crate::plan::results::changed::UncertainRisks;
+use crate::plan::results::merged_profiles::ChildRevisions;
+use crate::plan::results::question::OpenQuestion;
+use crate::plan::{ChangeState, ChangedObject, DanglingReferences};
 
 /// The old and the new revision of an object. Either may be absent.
 #[derive(Clone, Copy, Debug)]

@@ -3,21 +3,22 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::uses::maintenance_targets::{MaintenanceTarget, find_maintenance_targets};
+use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_gardener::merge::{DroppedVersions, PreviousState};
+use cpcap_gardener::shoot::ImageVersion;
+
 use super::objects::{ComparedRevisions, ObjectPair};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::uses::maintenance_targets::{MaintenanceTarget, find_maintenance_targets};
-use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::compare::plan::results::overrides::{OverrideEffects, VersionExtension};
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::gardener::maintenance::Cluster;
-use crate::gardener::merge::{DroppedVersions, PreviousState};
-use crate::gardener::shoot::ImageVersion;
+use crate::plan::results::overrides::{OverrideEffects, VersionExtension};
+use crate::plan::{ChangeState, ChangedObject};
 
 /// Finds the new inactive versions of each added or edited NamespacedCloudProfile.
 pub(crate) fn find_dropped_overrides<'a>(

@@ -2,30 +2,31 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::{Capabilities, CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
-use crate::compare::impact::{
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::parents::{ParentProfile, as_namespaced};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::{Capabilities, CloudProfile, ExpirableVersion};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Place;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+use cpcap_gardener::merge::replaces_parent_version;
+use cpcap_gardener::shoot::ImageVersion;
+
+use crate::impact::{
     ChangeValue, DateOverride, Impact, ImpactEntryKind, ImpactKind, ReleaseEffect,
     ReleaseEffectKind, ReleaseImpact, find_unchanged_selection,
 };
-use crate::compare::plan::pairs::inherited::compare_names;
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::merge::replaces_parent_version;
-use crate::gardener::shoot::ImageVersion;
+use crate::plan::pairs::inherited::compare_names;
+use crate::plan::{ChangeState, ChangedObject};
 
 /// What the projects of an edited CloudProfile make of its edit.
 #[derive(Debug, Default)]
-pub(crate) struct ProjectEffects<'a> {
+pub struct ProjectEffects<'a> {
     /// The machine types of each NamespacedCloudProfile that has some.
     pub machine_types: Vec<(String, Vec<&'a str>)>,
     /// The dates that apply instead of the edited ones, earliest first. The image is empty for Kubernetes.
@@ -39,7 +40,7 @@ pub(crate) struct ProjectEffects<'a> {
 
 /// The entries of a NamespacedCloudProfile that omit a capability which is new, or has new values.
 #[derive(Debug)]
-pub(crate) struct ImplicitClaim {
+pub struct ImplicitClaim {
     pub profile: String,
     pub capability: String,
     pub entries: Vec<String>,

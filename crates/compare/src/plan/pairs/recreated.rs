@@ -2,15 +2,16 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::config::Settings;
-use crate::base::source::Sources;
-use crate::compare::plan::fields::field_edits::list_value_edits;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit};
-use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::config::Settings;
+use cpcap_base::source::Sources;
+use cpcap_gardener::shoot::unknown_extensions::find_unknown_extensions;
+
+use crate::plan::fields::field_edits::list_value_edits;
+use crate::plan::pairs::objects::ObjectPair;
+use crate::plan::{ChangeState, ChangedObject, FieldEdit};
 
 /// The old manifests of the edited create-only Shoots, by their new ones.
 pub(crate) struct RecreatedShoots<'a>(HashMap<ObjectId<'a>, &'a DecodedObject<'a>>);

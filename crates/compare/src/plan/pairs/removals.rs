@@ -1,12 +1,12 @@
 //! Decides whether an edit takes something from a profile that Shoots may use.
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::uses::in_use;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::uses::in_use;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
 
 /// What a profile loses.
 #[derive(Clone, Copy, PartialEq, Eq)]

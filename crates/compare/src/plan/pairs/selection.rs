@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::source::FileId;
+use cpcap_base::source::FileId;
 
 /// The files to report on, or `None` for all.
 #[derive(Clone, Copy)]

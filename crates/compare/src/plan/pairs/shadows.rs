@@ -3,19 +3,20 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::forecast::ProfileEdits;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
-use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileId, Sources};
-use crate::compare::plan::ChangeState;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::linter::lint::LintRequest;
-use crate::linter::lint::decisions::Purpose;
-use crate::linter::rules::{self, RuleRole};
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
+use cpcap_base::config::{Operation, RuleSelection, SelectionLayer, Settings};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_linter::lint::LintRequest;
+use cpcap_linter::lint::decisions::Purpose;
+use cpcap_linter::rules::{self, RuleRole};
+
+use crate::plan::ChangeState;
+use crate::plan::pairs::objects::ObjectPair;
 
 /// The objects of a revision.
 #[derive(Clone, Copy)]

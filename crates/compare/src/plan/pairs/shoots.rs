@@ -1,14 +1,15 @@
 //! Compares changed Shoots.
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::config::Settings;
-use crate::base::pool::{Detach as _, TextPool};
-use crate::base::revisions::Revisions;
-use crate::base::threads;
-use crate::compare::impact::{self, ObjectImpact, ProfileRevision, ShootRevision};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::config::Settings;
+use cpcap_base::pool::{Detach as _, TextPool};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::threads;
+
+use crate::impact::{self, ObjectImpact, ProfileRevision, ShootRevision};
 
 /// Fewer Shoots than this are not worth a thread.
 const SHOOTS_PER_TASK: usize = 16;

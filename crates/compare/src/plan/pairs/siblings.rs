@@ -2,16 +2,17 @@
 
 use std::sync::OnceLock;
 
-use crate::analysis::forecast::ProfileEdits;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::{
+use cpcap_analysis::forecast::ProfileEdits;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, IMAGE_REFERENCE_FIELDS, SHOOT_RELEVANT_FIELDS,
 };
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{ImageResults, ProfileRevision};
-use crate::compare::plan::pairs::inherited::child_entries;
-use crate::gardener::matching::Matcher;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::matching::Matcher;
+
+use crate::impact::{ImageResults, ProfileRevision};
+use crate::plan::pairs::inherited::child_entries;
 
 /// The results that the children of one parent share.
 pub(super) struct SiblingResults<'a> {

@@ -3,12 +3,12 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::apply::{ApplyRequest, Simulation};
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::gardener::apply::has_unresolved_versions;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_apply::{ApplyRequest, Simulation};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::apply::has_unresolved_versions;
 
 /// The same Shoots in the same order, as they are stored and with their new manifests merged in.
 pub(crate) struct SimulatedShoots<T> {

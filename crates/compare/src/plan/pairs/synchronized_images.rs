@@ -1,11 +1,12 @@
 //! Withholds the risks that depend on image versions which only a ManagedCloudProfile's controller knows.
 
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::uses::required_fields::{field_label, field_location};
-use crate::base::config::risk::RiskKind;
-use crate::compare::impact::{ImpactEntryKind, ShootRisk};
-use crate::compare::plan::results::changed::UncertainRisks;
-use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::uses::required_fields::{field_label, field_location};
+use cpcap_base::config::risk::RiskKind;
+
+use crate::impact::{ImpactEntryKind, ShootRisk};
+use crate::plan::results::changed::UncertainRisks;
+use crate::plan::results::question::{OpenQuestion, OpenReason};
 
 /// Removes the `risks` that a missing target would cause, if `profile` lacks synchronized images.
 pub(super) fn take_uncertain_risks<'a>(

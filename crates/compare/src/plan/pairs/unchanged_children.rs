@@ -1,22 +1,23 @@
 //! Compares the unchanged children of changed CloudProfiles.
 
-use crate::analysis::Snapshot;
-use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::messages::group_by_key;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
-use crate::base::pool::Detach as _;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::forecast::{ProfileEdits, ProfileEditsCache};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::parents::{ParentProfile, as_namespaced};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::pool::Detach as _;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::matching::Matcher;
+
+use crate::impact::{
     CompareOptions, InheritedResults, ProfileRevision, ReferencingShoot, SharedResults,
     profile_changes,
 };
-use crate::compare::plan::fields::field_edits::add_field_edits;
-use crate::compare::plan::pairs::siblings::SiblingResults;
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::gardener::matching::Matcher;
+use crate::plan::fields::field_edits::add_field_edits;
+use crate::plan::pairs::siblings::SiblingResults;
+use crate::plan::{ChangeState, ChangedObject};
 
 pub(super) struct UnchangedChild<'a> {
     pub items: Revisions<&'a DecodedObject<'a>>,

@@ -3,17 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::{self, DocumentContent, ObjectKind};
-use crate::base::model::path::FieldPath;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources};
-use crate::base::yaml::{NodeValue, YamlDocument};
-use crate::compare::plan::ParsedRevisions;
-use crate::linter::lint;
-use crate::linter::rules::yaml::{IGNORED_CONTENT, unrendered_template};
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::object::{self, DocumentContent, ObjectKind};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Sources};
+use cpcap_base::yaml::{NodeValue, YamlDocument};
+use cpcap_linter::lint;
+use cpcap_linter::rules::yaml::{IGNORED_CONTENT, unrendered_template};
+
+use crate::plan::ParsedRevisions;
 
 /// The documents that are left out of a comparison.
 pub(crate) struct UnreadableDocuments {

@@ -2,29 +2,28 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::pairing::AmbiguousGroup;
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
-use crate::analysis::source_map::SourceMap;
-use crate::apply::{
+use cpcap_analysis::landscape::pairing::AmbiguousGroup;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_apply::{
     Decisions, DriftedVersions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection,
     list_decisions, simulate_changes, simulate_over_base,
 };
-use crate::base::config::Settings;
-use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::compare::plan::ChangeState;
-use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::pairs::stored_shoots::{SimulatedShoots, select_shoots};
-use crate::compare::plan::rejections::repeated_errors::{
-    fold_repeated_errors, merge_drift_warnings,
-};
-use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::linter::lint;
-use crate::linter::rules::{self, RuleRole};
-use crate::linter::suppress::anchor_findings;
+use cpcap_base::config::Settings;
+use cpcap_base::diagnostic::DiagnosticKind;
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint;
+use cpcap_linter::rules::{self, RuleRole};
+use cpcap_linter::suppress::anchor_findings;
+
+use crate::plan::ChangeState;
+use crate::plan::pairs::objects::ObjectPair;
+use crate::plan::pairs::stored_shoots::{SimulatedShoots, select_shoots};
+use crate::plan::rejections::repeated_errors::{fold_repeated_errors, merge_drift_warnings};
+use crate::plan::results::diagnostics::{Diagnostic, Diagnostics};
 
 /// What a comparison is responsible for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -170,7 +169,7 @@ pub(crate) fn partition_findings(
     // Rejections that require a change to another object come first. If the object lacks a
     // required value, they come last, because they may only follow from that.
     let required = rejections.iter().filter(|error| error.error_type == Some(ErrorType::Required));
-    let incomplete: HashSet<_> = required.map(crate::base::finding::Finding::subject_id).collect();
+    let incomplete: HashSet<_> = required.map(cpcap_base::finding::Finding::subject_id).collect();
     rejections.stable_sort_by_key(|finding| {
         let is_about_users =
             finding.origin == Origin::Admission && has_role(finding, RuleRole::Change);

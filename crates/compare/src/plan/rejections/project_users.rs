@@ -5,14 +5,15 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::finding::Finding;
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::{AffectedPool, Impact, ImpactEntry, ImpactEntryKind, ImpactKind};
-use crate::compare::plan::ChangedObject;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::linter::rules::change::removed_in_use;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use cpcap_base::finding::Finding;
+use cpcap_base::sort::StableSort as _;
+use cpcap_linter::rules::change::removed_in_use;
+
+use crate::impact::{AffectedPool, Impact, ImpactEntry, ImpactEntryKind, ImpactKind};
+use crate::plan::ChangedObject;
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
 
 pub(crate) fn add_project_users<'a>(
     objects: &mut [ChangedObject<'a>],

@@ -2,22 +2,23 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::pluralize;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::path::{FieldPath, element};
-use crate::base::source::{FileId, Span};
-use crate::compare::impact::{ChangeValue, ImpactKind};
-use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::linter::rules::change::{field_conflict, removed_in_use, version_drift};
-use crate::linter::rules::lifecycle::disabled_gate;
-use crate::linter::rules::lifecycle::several_supported;
-use crate::linter::rules::provider::missing_artifact;
-use crate::linter::rules::provider::unmapped_flavor;
-use crate::linter::rules::provider::unmapped_version;
-use crate::linter::rules::{self, RuleRole};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::path::{FieldPath, element};
+use cpcap_base::source::{FileId, Span};
+use cpcap_linter::rules::change::{field_conflict, removed_in_use, version_drift};
+use cpcap_linter::rules::lifecycle::disabled_gate;
+use cpcap_linter::rules::lifecycle::several_supported;
+use cpcap_linter::rules::provider::missing_artifact;
+use cpcap_linter::rules::provider::unmapped_flavor;
+use cpcap_linter::rules::provider::unmapped_version;
+use cpcap_linter::rules::{self, RuleRole};
+
+use crate::impact::{ChangeValue, ImpactKind};
+use crate::plan::pairs::objects::ComparedRevisions;
+use crate::plan::{ChangeState, ChangedObject};
 
 /// Drops identical findings, and the errors of worker pools that only inherit a rejected version.
 pub(crate) fn fold_repeated_errors(findings: &mut Vec<Finding>, manifests: &[&DecodedObject<'_>]) {
@@ -33,7 +34,7 @@ pub(crate) fn fold_repeated_errors(findings: &mut Vec<Finding>, manifests: &[&De
         .filter(|finding| {
             relative_field(finding).is_some_and(|(_, field)| field == "spec.kubernetes.version")
         })
-        .map(crate::base::finding::Finding::subject_id)
+        .map(cpcap_base::finding::Finding::subject_id)
         .collect();
     let mut seen = HashSet::new();
     findings.retain(|finding| {
@@ -130,7 +131,7 @@ impl MistakeKey {
 
 /// Keeps the first error of a mistake that affects several list entries, unless `others` has one.
 /// The locations must have been traced to their sources.
-pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]) {
+pub fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]) {
     let reported: HashSet<_> = others.iter().filter_map(MistakeKey::new).collect();
     let mut fields: HashMap<MistakeKey, HashSet<FieldPath>> = HashMap::new();
     errors.retain(|error| {

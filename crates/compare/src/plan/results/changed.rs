@@ -1,18 +1,20 @@
 //! The result of comparing one object.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::codes;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+
 use super::overrides::OverrideEffects;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::compare::impact::{
+use crate::impact::{
     FlavorEdit, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileLoss,
     ProfileOutline, ReleaseImpact, ShootRisk, ShootUpdate,
 };
-use crate::compare::plan::results::edited_value::FieldEdit;
-use crate::compare::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
-use crate::compare::plan::{OpenQuestion, ProjectEffects, ShootHazards};
+use crate::plan::results::edited_value::FieldEdit;
+use crate::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
+use crate::plan::{OpenQuestion, ProjectEffects, ShootHazards};
 
 /// How a change affects an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,6 +31,14 @@ pub enum ChangeState {
     /// The object is unchanged, but its parent changes.
     Same,
 }
+
+codes!(ChangeState {
+    Self::Added => "added",
+    Self::Removed => "removed",
+    Self::Changed => "changed",
+    Self::Renamed => "renamed",
+    Self::Same => "parent",
+});
 
 /// An added, removed or modified object, with its impacts.
 #[derive(Debug)]
@@ -53,7 +63,8 @@ pub struct ChangedObject<'a> {
     /// The effects on Shoots.
     pub impacts: Vec<Impact<'a>>,
     /// The harm that the change of this object does to Shoots.
-    pub(crate) risks: Vec<ShootRisk<'a>>,
+    #[doc(hidden)]
+    pub risks: Vec<ShootRisk<'a>>,
     /// The maintenance updates that the change of this object schedules.
     pub(crate) updates: Vec<ShootUpdate<'a>>,
     /// The other effects of the versions that the change releases, which no risk or update states.
@@ -61,22 +72,29 @@ pub struct ChangedObject<'a> {
     /// What machine types lose, including those of unchanged children. Each rules out a green verdict.
     pub(crate) losses: Vec<ProfileLoss<'a>>,
     /// The new revision, for a profile that is in both.
-    pub(crate) profile: Option<ProfileOutline>,
+    #[doc(hidden)]
+    pub profile: Option<ProfileOutline>,
     /// Set for an edited CloudProfile.
-    pub(crate) projects: ProjectEffects<'a>,
+    #[doc(hidden)]
+    pub projects: ProjectEffects<'a>,
     /// Set for an added or edited NamespacedCloudProfile.
-    pub(crate) overrides: OverrideEffects<'a>,
+    #[doc(hidden)]
+    pub overrides: OverrideEffects<'a>,
     /// The old revision of the object.
     pub(crate) previous: Option<&'a DecodedObject<'a>>,
     /// Set for an added or edited NamespacedCloudProfile. See [`Self::with_profiles`].
-    pub(crate) child: Option<&'a dyn MergeOnDemand>,
+    #[doc(hidden)]
+    pub child: Option<&'a dyn MergeOnDemand>,
     /// The names of the flavors in the edits of `capabilityFlavors`.
-    pub(crate) flavor_edits: Vec<FlavorEdit<'a>>,
+    #[doc(hidden)]
+    pub flavor_edits: Vec<FlavorEdit<'a>>,
     pub(crate) uncertain_risks: Vec<UncertainRisks<'a>>,
     /// The edited fields whose effect is not analyzed.
-    pub(crate) unanalyzed: Vec<FieldEdit>,
+    #[doc(hidden)]
+    pub unanalyzed: Vec<FieldEdit>,
     /// The other edited fields that neither a change nor the node plan describes.
-    pub(crate) other_edits: Vec<FieldEdit>,
+    #[doc(hidden)]
+    pub other_edits: Vec<FieldEdit>,
     /// Set for an accepted update of a Shoot.
     pub(crate) hazards: Option<ShootHazards<'a>>,
     /// Whether the node plan has an entry for the modification of this object.
@@ -136,7 +154,8 @@ impl<'a> ChangedObject<'a> {
     }
 
     /// The location of the object's name in a source file.
-    pub(crate) fn place(&self) -> Place {
+    #[doc(hidden)]
+    pub fn place(&self) -> Place {
         self.origin.unwrap_or_else(|| self.item.name_at())
     }
 
@@ -146,12 +165,14 @@ impl<'a> ChangedObject<'a> {
         self.overrides.dropped.has_versions()
     }
 
-    pub(crate) fn is_shoot(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_shoot(&self) -> bool {
         self.item.object.kind == ObjectKind::Shoot
     }
 
     /// Whether `machineCapabilities` gains or loses something, which explains edits all over a profile.
-    pub(crate) fn redefines_capabilities(&self) -> bool {
+    #[doc(hidden)]
+    pub fn redefines_capabilities(&self) -> bool {
         self.impacts.iter().any(|change| {
             change.kind() == ImpactKind::Vocabulary
                 && change.causes != [ImpactCause::ReorderedVocabulary]
@@ -167,7 +188,8 @@ impl<'a> ChangedObject<'a> {
     }
 
     /// Calls `visit` with the effective profiles. A child is merged again for each call.
-    pub(crate) fn with_profiles<R>(
+    #[doc(hidden)]
+    pub fn with_profiles<R>(
         &self,
         visit: impl FnOnce(MergedProfiles<'_>) -> Option<R>,
     ) -> Option<R> {
@@ -193,12 +215,12 @@ pub struct DanglingReferences<'a> {
 impl<'a> DanglingReferences<'a> {
     /// Whether nothing references the profile.
     #[must_use]
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.shoots.is_empty() && self.children.is_empty()
     }
 
     /// The Shoots, then the NamespacedCloudProfiles.
-    pub(crate) fn all(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+    pub fn all(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         self.shoots.iter().chain(&self.children).copied()
     }
 }

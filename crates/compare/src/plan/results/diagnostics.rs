@@ -1,11 +1,11 @@
 //! The findings of a comparison that are not rejections, with what each means for the verdict.
 
-use crate::base::coverage::{CoverageGap, GapCode};
-use crate::base::diagnostic::{DiagnosticKind, SideEffect};
-use crate::base::finding::Finding;
+use cpcap_base::coverage::{CoverageGap, GapCode};
+use cpcap_base::diagnostic::{DiagnosticKind, SideEffect};
+use cpcap_base::finding::Finding;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Diagnostic {
+pub struct Diagnostic {
     pub finding: Finding,
     pub kind: DiagnosticKind,
 }
@@ -29,7 +29,7 @@ impl Diagnostic {
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Diagnostics {
+pub struct Diagnostics {
     /// Those that leave the result unknown.
     pub unknown: Vec<Diagnostic>,
     pub notes: Vec<Diagnostic>,
@@ -45,7 +45,7 @@ impl Diagnostics {
         self.notes.extend(other.notes);
     }
 
-    pub(crate) fn list_notes(&self, gap: CoverageGap) -> impl Iterator<Item = &Finding> {
+    pub fn list_notes(&self, gap: CoverageGap) -> impl Iterator<Item = &Finding> {
         self.notes.iter().filter(move |note| note.is_gap(gap)).map(|note| &note.finding)
     }
 

@@ -1,17 +1,17 @@
 //! A value that differs between two revisions of an object.
 
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::{ManifestValue, ValueContext};
+use cpcap_base::source::Place;
+use cpcap_gardener::capability::ARCHITECTURE;
 use serde_json::Value;
 
-use crate::base::model::edit_path::EditPath;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::{ManifestValue, ValueContext};
-use crate::base::source::Place;
-use crate::compare::impact::ImpactEntryKind;
-use crate::gardener::capability::ARCHITECTURE;
+use crate::impact::ImpactEntryKind;
 
 /// A changed value.
 #[derive(Clone, Debug)]
-pub(crate) struct FieldEdit {
+pub struct FieldEdit {
     /// The outermost field that no change describes, such as `spec.provider.workers[].providerConfig`.
     pub section: String,
     /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
@@ -19,15 +19,15 @@ pub(crate) struct FieldEdit {
     /// The value in the new revision, or the key that enclosed a removed one.
     pub place: Place,
     /// The old and the new value. `None` if it is not set. Writers get [`Self::report_values`].
-    pub(in crate::compare) values: Revisions<Option<Value>>,
+    pub(crate) values: Revisions<Option<Value>>,
     /// Decides which parts of the values are secret.
-    pub(in crate::compare) context: ValueContext,
+    pub(crate) context: ValueContext,
     /// Whether cpcap does not know the field, so that nothing explains its effect.
     pub is_unknown_field: bool,
 }
 
 impl FieldEdit {
-    pub(crate) fn report_values(&self) -> Revisions<Option<ManifestValue>> {
+    pub fn report_values(&self) -> Revisions<Option<ManifestValue>> {
         let keys = self.path.list_fields();
         self.values
             .clone()
@@ -35,7 +35,7 @@ impl FieldEdit {
     }
 
     /// Returns the machine type or image version whose capabilities the edit changes.
-    pub(crate) fn find_selection_entry(&self) -> Option<(ImpactEntryKind, String)> {
+    pub fn find_selection_entry(&self) -> Option<(ImpactEntryKind, String)> {
         if self.is_unknown_field {
             return None;
         }
@@ -50,7 +50,7 @@ impl FieldEdit {
     }
 
     /// Whether it gives a machine type its first values of a capability. A migration only moves the architecture.
-    pub(crate) fn restricts_machine_type(&self) -> bool {
+    pub fn restricts_machine_type(&self) -> bool {
         let Some((_, field)) = self.path.split_entry("spec.machineTypes") else { return false };
         match &self.values {
             Revisions { old: None, new: Some(Value::Object(capabilities)) } => {
@@ -64,7 +64,7 @@ impl FieldEdit {
     }
 
     /// Whether only the order of a list changes.
-    pub(crate) fn is_reordering(&self) -> bool {
+    pub fn is_reordering(&self) -> bool {
         let Revisions { old: Some(Value::Array(old)), new: Some(Value::Array(new)) } = &self.values
         else {
             return false;

@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Subject;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::gardener::nodes::NodeRange;
-use crate::gardener::provider::setting_lists::EntryRole;
-use crate::gardener::shoot::validation::HazardKind;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Subject;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_gardener::nodes::NodeRange;
+use cpcap_gardener::provider::setting_lists::EntryRole;
+use cpcap_gardener::shoot::validation::HazardKind;
 
 /// What an edit does to a Shoot, most harmful first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Harm {
+pub enum Harm {
     /// These ranges no longer reach the API server.
     RangesBlocked(Vec<String>),
     /// A new allow list blocks all but these ranges.
@@ -84,7 +84,7 @@ impl Harm {
 
 /// A harm that depends on another object than the Shoot, which need not change itself.
 #[derive(Debug)]
-pub(crate) struct NeighborHazard {
+pub struct NeighborHazard {
     pub harm: Harm,
     /// The edit.
     pub place: Place,

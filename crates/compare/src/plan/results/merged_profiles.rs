@@ -2,16 +2,16 @@
 
 use std::fmt::Debug;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::revisions::Revisions;
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::revisions::Revisions;
 
 /// A side is `None` if the object or its parent is missing in that revision.
-pub(crate) type MergedProfiles<'p> = Revisions<Option<&'p EffectiveProfile<'p>>>;
+pub type MergedProfiles<'p> = Revisions<Option<&'p EffectiveProfile<'p>>>;
 
 /// Hides the lifetime of the snapshots, in which a result would otherwise be invariant.
-pub(crate) trait MergeOnDemand: Debug + Sync {
+pub trait MergeOnDemand: Debug + Sync {
     fn merge(&self, visit: &mut dyn FnMut(MergedProfiles<'_>));
 }
 

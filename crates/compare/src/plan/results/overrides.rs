@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::gardener::merge::DroppedVersions;
-use crate::gardener::shoot::ImageVersion;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+use cpcap_gardener::merge::DroppedVersions;
+use cpcap_gardener::shoot::ImageVersion;
 
 /// What becomes of the versions in an added or edited NamespacedCloudProfile.
 #[derive(Debug, Default)]
-pub(crate) struct OverrideEffects<'a> {
+pub struct OverrideEffects<'a> {
     pub dropped: DroppedVersions,
     pub extensions: Vec<VersionExtension<'a>>,
 }
 
 /// A version that expires later for a project than before the change.
 #[derive(Debug)]
-pub(crate) struct VersionExtension<'a> {
+pub struct VersionExtension<'a> {
     /// The image is empty for Kubernetes.
     pub version: ImageVersion<'a>,
     pub span: Span,

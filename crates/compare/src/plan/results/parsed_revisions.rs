@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::ParsedFile;
-use crate::base::source::{FileId, Sources};
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_base::source::{FileId, Sources};
 
 /// The parsed files of two revisions.
 #[derive(Debug)]

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::base::finding::Subject;
-use crate::base::model::object::qualified_name;
-use crate::base::source::Place;
+use cpcap_analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_base::codes;
+use cpcap_base::finding::Subject;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::source::Place;
 
 /// Missing information on which the verdict depends.
 #[derive(Clone, Debug)]
@@ -54,6 +55,16 @@ pub enum OpenReason {
     Unreadable(Vec<String>),
 }
 
+codes!(OpenReason {
+    Self::Pairing(_) => "ambiguousPairing",
+    Self::Reference => "ambiguousReference",
+    Self::MissingProfiles(_) => "missingProfiles",
+    Self::NoShoots { .. } => "noShoots",
+    Self::RemovedUsers => "removedUsers",
+    Self::UnnamedVersions { .. } => "unnamedVersions",
+    Self::Unreadable(_) => "unreadable",
+});
+
 impl OpenQuestion {
     pub(crate) fn pairing(group: &AmbiguousGroup<'_>) -> Self {
         let ambiguous = AmbiguousPairing::new(group);
@@ -82,7 +93,7 @@ impl OpenQuestion {
 
     /// Whether all affected objects are in the same file.
     #[must_use]
-    pub(crate) fn is_in_one_file(&self) -> bool {
+    pub fn is_in_one_file(&self) -> bool {
         self.places.array_windows().all(|[first, second]| first.file == second.file)
     }
 }

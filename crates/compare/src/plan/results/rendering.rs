@@ -1,14 +1,15 @@
 //! Accounts for Helm and Kustomize in the result of a comparison.
 
-use crate::analysis::messages::join_truncated;
-use crate::analysis::source_map::SourceMap;
-use crate::base::coverage::{CoverageGap, UNRENDERED};
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::source::{FileId, GapEffect, HelmFeature, Place, Sources};
-use crate::compare::impact::ImpactKind;
-use crate::compare::plan::ChangedObject;
-use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use cpcap_analysis::messages::join_truncated;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::coverage::{CoverageGap, UNRENDERED};
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::source::{FileId, GapEffect, HelmFeature, Place, Sources};
+
+use crate::impact::ImpactKind;
+use crate::plan::ChangedObject;
+use crate::plan::results::diagnostics::{Diagnostic, Diagnostics};
 
 /// More unchanged files than this share one note, because every pull request repeats them.
 const MAX_LISTED_GAPS: usize = 3;
@@ -29,10 +30,7 @@ fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnost
 }
 
 /// Returns the unrendered patch that may add the entry for which a Shoot is rejected.
-pub(in crate::compare) fn find_unapplied_patch(
-    rejection: &Finding,
-    sources: &Sources,
-) -> Option<FileId> {
+pub(crate) fn find_unapplied_patch(rejection: &Finding, sources: &Sources) -> Option<FileId> {
     if rejection.origin != Origin::Admission || rejection.subject.kind() != "Shoot" {
         return None;
     }
@@ -65,7 +63,7 @@ fn doubt_helm_rejection(finding: &Finding, sources: &Sources) -> Option<Diagnost
 
 /// Reports the files that were not rendered or read, and traces rendered locations to their
 /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
-pub(in crate::compare::plan) fn account_for_rendering(
+pub(in crate::plan) fn account_for_rendering(
     rejections: &mut Vec<Finding>,
     unreadable: &mut [Finding],
     diagnostics: &mut Diagnostics,

@@ -2,18 +2,20 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use cpcap_analysis::messages::{describe_object, join_truncated};
+use cpcap_base::coverage::UNIT_CHANGED;
+use cpcap_base::finding::Finding;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
+
 use super::{ObjectForms, ObjectIndex, report};
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
-use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
-use crate::base::coverage::UNIT_CHANGED;
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
-use crate::compare::plan::pairs::deletions::decide_deletion;
-use crate::compare::plan::pairs::objects::ComparedRevisions;
-use crate::compare::plan::{DeletionOutcome, EndangeredShoot};
+use crate::plan::pairs::deletions::decide_deletion;
+use crate::plan::pairs::objects::ComparedRevisions;
+use crate::plan::{DeletionOutcome, EndangeredShoot};
 
 const MAX_LISTED: usize = 3;
 
@@ -78,7 +80,7 @@ fn is_still_written(old: &DecodedObject<'_>, sources: &Sources) -> bool {
 }
 
 /// Returns the Shoots that can be deleted by renaming or removing their unit, or by moving them out.
-pub(in crate::compare::plan) fn find_endangered_shoots<'a>(
+pub(in crate::plan) fn find_endangered_shoots<'a>(
     revisions: &ComparedRevisions<'a>,
     exports: &'a [DecodedObject<'a>],
 ) -> Vec<EndangeredShoot<'a>> {

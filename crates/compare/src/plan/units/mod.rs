@@ -12,22 +12,23 @@ mod unwatched_edits;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_analysis::messages::{join_truncated, quoted};
+use cpcap_apply::KeptFields;
+use cpcap_base::coverage::{CoverageGap, GapCode, NOT_APPLIED, UNIT_CHANGED};
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::diagnostic::DiagnosticKind;
+use cpcap_base::finding::{Finding, Label, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::Sources;
+use cpcap_base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
+use cpcap_base::yaml::YamlDocument;
+use cpcap_gardener::apply::FieldOverlay;
+
 use super::pairs::selection::FileSelection;
 use super::pairs::unreadable::HiddenObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::apply::KeptFields;
-use crate::base::coverage::{CoverageGap, GapCode, NOT_APPLIED, UNIT_CHANGED};
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{Finding, Label, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::Sources;
-use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
-use crate::base::yaml::YamlDocument;
-use crate::compare::plan::results::diagnostics::Diagnostic;
-use crate::gardener::apply::FieldOverlay;
+use crate::plan::results::diagnostics::Diagnostic;
 
 pub(super) use handovers::find_endangered_shoots;
 

@@ -1,14 +1,15 @@
 //! Finds the Shoots whose deployer starts to undo the automatic updates of maintenance.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_apply::KeptFields;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::source::units::{LandscapeUnits, Membership};
+use cpcap_gardener::apply::{ShootVersions, VersionField};
+use cpcap_gardener::maintenance::Cluster;
+use cpcap_linter::rules::change::version_drift;
+
 use super::ObjectIndex;
-use crate::analysis::landscape::DecodedObject;
-use crate::apply::KeptFields;
-use crate::base::finding::Finding;
-use crate::base::model::shoot::Shoot;
-use crate::base::source::units::{LandscapeUnits, Membership};
-use crate::gardener::apply::{ShootVersions, VersionField};
-use crate::gardener::maintenance::Cluster;
-use crate::linter::rules::change::version_drift;
 
 /// Reports one version for each Shoot in which the change introduces such a conflict.
 pub(super) fn report_pinned_versions(

@@ -1,14 +1,15 @@
 //! Undoes a removal as far as another field manager keeps the field.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{join_truncated, quoted, quoted_short_list};
+use cpcap_base::coverage::{NOT_APPLIED, PARTLY_REMOVED};
+use cpcap_base::finding::Finding;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_gardener::apply::{FieldOverlay, SharedRemoval, find_shared_removals};
+
 use super::{MAX_LISTED, ObjectForms, ObjectIndex, UnitEffects};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{join_truncated, quoted, quoted_short_list};
-use crate::base::coverage::{NOT_APPLIED, PARTLY_REMOVED};
-use crate::base::finding::Finding;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::gardener::apply::{FieldOverlay, SharedRemoval, find_shared_removals};
+use crate::plan::gaps::stored_coverage::report_gap;
 
 impl<'a> UnitEffects<'a> {
     pub(super) fn keep_shared_fields(

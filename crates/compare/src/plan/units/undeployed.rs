@@ -1,12 +1,13 @@
 //! Finds the added Shoots that are outside the paths of all deployers.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::coverage::NOT_APPLIED;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Sources;
+use cpcap_base::source::units::RevisionUnits;
+
 use super::{ObjectIndex, RevisionObjects};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::coverage::NOT_APPLIED;
-use crate::base::finding::Finding;
-use crate::base::source::Sources;
-use crate::base::source::units::RevisionUnits;
-use crate::compare::plan::gaps::stored_coverage::report_gap;
+use crate::plan::gaps::stored_coverage::report_gap;
 
 /// Reports nothing unless units deploy all Shoots of the base. Otherwise some are applied by other
 /// means, and the new one may be too.

@@ -2,14 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::{join_truncated, quoted};
+use cpcap_apply::KeptFields;
+use cpcap_base::coverage::NOT_APPLIED;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::units::{LandscapeUnits, UnitMember};
+use cpcap_gardener::apply::FieldOverlay;
+
 use super::{MAX_LISTED, ObjectForms, ObjectIndex, report};
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::apply::KeptFields;
-use crate::base::coverage::NOT_APPLIED;
-use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
-use crate::base::source::units::{LandscapeUnits, UnitMember};
-use crate::gardener::apply::FieldOverlay;
 
 /// Such an edit is still validated, because the next sync sends it.
 pub(super) fn report_waiting_edits(

@@ -2,16 +2,15 @@
 //! only for a new machine type, if the previous default did boot, or if a capability could exclude a new
 //! image.
 
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Side;
+
 use super::images::{ImageHistory, VersionHistory};
 use super::machine::ComparedMachine;
 use super::{BootFailure, Loss, LossKind};
-use crate::base::model::time::Time;
-use crate::base::revisions::Side;
-use crate::gardener::flavor_map::{Answer, FlavorMap, HardwareConflict};
-use crate::gardener::hardware::{ImageEvidence, Property};
-use crate::gardener::matching::{
-    DefaultImageVersion, ImageRequest, IndexedMachineType, default_image,
-};
+use crate::flavor_map::{Answer, FlavorMap, HardwareConflict};
+use crate::hardware::{ImageEvidence, Property};
+use crate::matching::{DefaultImageVersion, ImageRequest, IndexedMachineType, default_image};
 
 impl<'t> ComparedMachine<'_, '_, 't> {
     pub(super) fn find_unbootable_default(&self, image: &ImageHistory<'t>) -> Option<Loss> {
@@ -56,7 +55,7 @@ impl<'t> ComparedMachine<'_, '_, 't> {
 
 impl<'t> FlavorMap<'_, 't> {
     /// Examines a machine type that the old revision lacks.
-    pub(crate) fn list_unbootable_defaults(
+    pub fn list_unbootable_defaults(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         now: Time,
@@ -78,7 +77,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Returns the version that a pool gets if it names only the image.
-    pub(crate) fn find_default(
+    pub fn find_default(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         image: &str,

@@ -1,16 +1,17 @@
 //! What an edit does to the versions of each image, whatever the machine type.
 
-use super::LossScope;
-use crate::base::grouping::group_by_key;
-use crate::base::hardware_words::{
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::hardware_words::{
     BOOT_MODE, GENERATION, PROCESSOR, is_variant_suffix, split_words,
 };
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::FlavorMap;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::sort::StableSort as _;
+
+use super::LossScope;
+use crate::flavor_map::FlavorMap;
 
 /// The major, minor and patch number, which the variants of a release share.
 pub(super) type ReleaseNumber = (u64, u64, u64);

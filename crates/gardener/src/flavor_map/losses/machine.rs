@@ -1,13 +1,14 @@
 //! Compares what one class of machine types runs before and after an edit.
 
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::{Revisions, Side};
+
 use super::images::{ImageHistory, VersionHistory, Withdrawal};
 use super::{BootFailure, Loss, LossKind, LossScope};
-use crate::base::model::time::Time;
-use crate::base::revisions::{Revisions, Side};
-use crate::gardener::flavor_map::comparison::{MapComparison, MappedPair, PairEffect};
-use crate::gardener::flavor_map::{FlavorMap, HardwareConflict};
-use crate::gardener::hardware::ImageEvidence;
-use crate::gardener::matching::IndexedMachineType;
+use crate::flavor_map::comparison::{MapComparison, MappedPair, PairEffect};
+use crate::flavor_map::{FlavorMap, HardwareConflict};
+use crate::hardware::ImageEvidence;
+use crate::matching::IndexedMachineType;
 
 pub(super) struct ComparedMachine<'c, 'm, 't> {
     pub comparison: MapComparison<'c, 'm, 't>,
@@ -316,7 +317,7 @@ impl<'t> FlavorMap<'_, 't> {
     }
 
     /// Returns `None` if Gardener creates no machine from the version in any region.
-    pub(crate) fn list_regions_without_image(
+    pub fn list_regions_without_image(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: usize,

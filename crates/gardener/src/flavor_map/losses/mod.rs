@@ -12,18 +12,19 @@ mod releases;
 
 use std::cell::LazyCell;
 
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+
 use self::images::ImageHistory;
 use self::machine::ComparedMachine;
 use super::comparison::{MapComparison, MappedPair, PairEffect, RegionalEffect};
 use super::{FlavorMap, HardwareConflict};
-use crate::base::grouping::group_by_key;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::matching::{IndexedImageVersion, MachineClass};
+use crate::matching::{IndexedImageVersion, MachineClass};
 
 /// Something that usable machine types lose.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Loss {
+pub struct Loss {
     pub kind: LossKind,
     pub image: String,
     pub version: String,
@@ -37,7 +38,7 @@ pub(crate) struct Loss {
 
 /// Most important first. The loss begins after its date, or else at once.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum LossKind {
+pub enum LossKind {
     /// No version of any image is left.
     LastImage(Option<Time>),
     /// No version of this image is left.
@@ -57,7 +58,7 @@ pub(crate) enum LossKind {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct BootFailure {
+pub struct BootFailure {
     pub version: String,
     pub conflict: HardwareConflict,
     /// Whether the flavor states what the image needs, so that the machine type claims too much.
@@ -66,7 +67,7 @@ pub(crate) struct BootFailure {
 
 /// Limits the comparison to what can differ.
 #[derive(Clone, Copy)]
-pub(crate) struct LossScope<'s> {
+pub struct LossScope<'s> {
     pub now: Time,
     /// Whether the Kubernetes versions may differ.
     pub edits_kubernetes: bool,
@@ -92,7 +93,7 @@ impl Loss {
     }
 
     /// Whether a version ends without a successor, but something else is left for now.
-    pub(crate) fn is_partial_withdrawal(&self) -> bool {
+    pub fn is_partial_withdrawal(&self) -> bool {
         matches!(
             self.kind,
             LossKind::LastImage(_) | LossKind::LastVersion(_) | LossKind::NewestVersion(_)
@@ -100,14 +101,14 @@ impl Loss {
     }
 
     /// Whether nothing is left for the machine types, at once and everywhere.
-    pub(crate) fn is_total(&self) -> bool {
+    pub fn is_total(&self) -> bool {
         self.kind == LossKind::LastImage(None) && self.regions.is_empty()
     }
 }
 
 impl<'m, 't> MapComparison<'_, 'm, 't> {
     /// Returns each loss with its machine types.
-    pub(crate) fn list_losses(self, scope: LossScope<'_>) -> Vec<(Loss, Vec<&'t str>)> {
+    pub fn list_losses(self, scope: LossScope<'_>) -> Vec<(Loss, Vec<&'t str>)> {
         let images = ImageHistory::list(self.maps, scope);
         let own_images = self.select_own_images(&images, scope);
         let all_images: Vec<_> = images.iter().collect();
@@ -182,7 +183,7 @@ impl<'m, 't> MapComparison<'_, 'm, 't> {
 
     /// Compares two given versions, such as a release and the version that it was copied from. Returns
     /// `None` if the machine type loses nothing, and no regions if the provider images are not known.
-    pub(crate) fn find_lost_regions(self, pairs: Revisions<MappedPair>) -> Option<Vec<&'t str>> {
+    pub fn find_lost_regions(self, pairs: Revisions<MappedPair>) -> Option<Vec<&'t str>> {
         let regional = self.compare_regions(pairs);
         if regional.is_empty() {
             return (self.compare(pairs) == PairEffect::Loss).then(Vec::new);
@@ -211,7 +212,7 @@ impl<'m, 't> MapComparison<'_, 'm, 't> {
     /// Returns a version that Gardener admitted for a machine type, if it now admits none. This uses no
     /// facts about hardware, so it also shows when one of those is wrong. Without a time, expired
     /// versions count, and kubelet constraints do not.
-    pub(crate) fn find_last_admitted(
+    pub fn find_last_admitted(
         self,
         machine: Revisions<usize>,
         time: Option<Time>,

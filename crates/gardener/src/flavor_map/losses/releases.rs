@@ -1,14 +1,15 @@
 //! Compares a new release with its predecessor. A release consists of all versions with the same number,
 //! such as `2.1.0` and `2.1.0-gen2`.
 
+use cpcap_base::hardware_words::{is_variant_suffix, split_words};
+use cpcap_base::revisions::Side;
+
 use super::images::{NewRelease, VersionHistory, is_general};
 use super::machine::ComparedMachine;
 use super::{Loss, LossKind};
-use crate::base::hardware_words::{is_variant_suffix, split_words};
-use crate::base::revisions::Side;
-use crate::gardener::flavor_map::MapCell;
-use crate::gardener::flavor_map::conflicts::SelectedImage;
-use crate::gardener::hardware::{BOOT_PROPERTIES, BootProperty, Property};
+use crate::flavor_map::MapCell;
+use crate::flavor_map::conflicts::SelectedImage;
+use crate::hardware::{BOOT_PROPERTIES, BootProperty, Property};
 
 impl<'t> ComparedMachine<'_, '_, 't> {
     pub(super) fn find_missed_release(&self, release: &NewRelease<'t>) -> Option<Loss> {

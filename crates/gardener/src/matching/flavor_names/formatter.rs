@@ -3,19 +3,19 @@
 use std::collections::HashSet;
 
 use super::UNRESTRICTED;
-use crate::gardener::capability::{ARCHITECTURE, BitLayout, CapabilityRow, traits};
+use crate::capability::{ARCHITECTURE, BitLayout, CapabilityRow, traits};
 
 /// A longer list of values is named by the values that it lacks, if those are fewer.
 const MAX_VALUES: usize = 3;
 
-pub(crate) struct NameFormatter<'m, 't> {
+pub struct NameFormatter<'m, 't> {
     layout: &'m BitLayout<'t>,
     /// The values that several capabilities define.
     shared: HashSet<&'t str>,
 }
 
 impl<'m, 't> NameFormatter<'m, 't> {
-    pub(crate) fn new(layout: &'m BitLayout<'t>) -> Self {
+    pub fn new(layout: &'m BitLayout<'t>) -> Self {
         let mut seen = HashSet::new();
         let values = layout.bits().map(|(_, bit)| bit.value);
         Self { layout, shared: values.filter(|value| !seen.insert(*value)).collect() }
@@ -33,7 +33,7 @@ impl<'m, 't> NameFormatter<'m, 't> {
     }
 
     /// Whether a value is understood without its capability.
-    pub(crate) fn is_clear(&self, value: &str) -> bool {
+    pub fn is_clear(&self, value: &str) -> bool {
         value.len() > 1
             && value.contains(char::is_alphabetic)
             && !traits::is_boolean(value)

@@ -7,14 +7,15 @@ mod tree;
 
 use std::collections::HashMap;
 
-pub(crate) use self::formatter::NameFormatter;
+pub use self::formatter::NameFormatter;
+use cpcap_base::model::cloudprofile::{Capabilities, Capability};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Span;
+
 use self::tree::FlavorTree;
 use super::{IndexedImageVersion, Matcher};
-use crate::base::model::cloudprofile::{Capabilities, Capability};
-use crate::base::model::cursor::Spanned;
-use crate::base::revisions::Revisions;
-use crate::base::source::Span;
-use crate::gardener::capability::CapabilityRow;
+use crate::capability::CapabilityRow;
 
 /// If a name would have more capabilities than this, brevity outranks clarity.
 const MAX_CAPABILITIES: usize = 5;
@@ -40,13 +41,15 @@ struct NamedFlavor {
 
 impl<'t> Matcher<'_, 't> {
     /// Returns the name of a version's flavor.
-    pub(crate) fn flavor_name(&self, version: &IndexedImageVersion<'_, '_>, index: usize) -> &str {
+    #[doc(hidden)]
+    pub fn flavor_name(&self, version: &IndexedImageVersion<'_, '_>, index: usize) -> &str {
         let names = self.flavor_names();
         &names.flavors[names.by_class[version.class.0][index]].name
     }
 
     /// Names a flavor as it is written, whether or not a version of the profile has it.
-    pub(crate) fn name_capabilities(&self, flavor: &Capabilities<'t>) -> String {
+    #[doc(hidden)]
+    pub fn name_capabilities(&self, flavor: &Capabilities<'t>) -> String {
         if self.vocabulary.is_empty() {
             Self::name_implied(flavor)
         } else {
@@ -55,12 +58,14 @@ impl<'t> Matcher<'_, 't> {
     }
 
     /// Like [`Self::name_capabilities`], for capabilities without a location.
-    pub(crate) fn name_values(&self, flavor: &[(&'t str, Vec<&'t str>)]) -> String {
+    #[doc(hidden)]
+    pub fn name_values(&self, flavor: &[(&'t str, Vec<&'t str>)]) -> String {
         self.name_capabilities(&build_capabilities(flavor))
     }
 
     /// Like [`Self::name_pair`], for capabilities without a location.
-    pub(crate) fn name_value_pair(
+    #[doc(hidden)]
+    pub fn name_value_pair(
         &self,
         flavors: Revisions<&[(&'t str, Vec<&'t str>)]>,
     ) -> Revisions<String> {
@@ -72,7 +77,8 @@ impl<'t> Matcher<'_, 't> {
 
     /// Names two flavors that are compared. If their usual names would contrast the values of different
     /// capabilities, both are named by the capabilities in which they differ.
-    pub(crate) fn name_pair(&self, rows: Revisions<&CapabilityRow<'t>>) -> Revisions<String> {
+    #[doc(hidden)]
+    pub fn name_pair(&self, rows: Revisions<&CapabilityRow<'t>>) -> Revisions<String> {
         let formatter = NameFormatter::new(&self.layout);
         let mut named = rows.map(|row| self.select_capabilities(row, &formatter));
         let differing = self.layout.differing(rows.old, rows.new);
@@ -90,7 +96,8 @@ impl<'t> Matcher<'_, 't> {
     }
 
     /// Names an entry in the legacy format by the values that its provider derives from it.
-    pub(crate) fn name_implied(flavor: &[Capability<'_>]) -> String {
+    #[doc(hidden)]
+    pub fn name_implied(flavor: &[Capability<'_>]) -> String {
         let values = flavor.iter().flat_map(|capability| capability.values.iter());
         let values: Vec<&str> = values.map(|value| value.value).collect();
         if values.is_empty() { UNRESTRICTED.to_owned() } else { values.join(" ") }
@@ -98,7 +105,8 @@ impl<'t> Matcher<'_, 't> {
 
     /// Names any flavor. One that the profile lacks is named after the most similar one that it has,
     /// plus the differences.
-    pub(crate) fn name_row(&self, row: &CapabilityRow<'t>) -> String {
+    #[doc(hidden)]
+    pub fn name_row(&self, row: &CapabilityRow<'t>) -> String {
         let formatter = NameFormatter::new(&self.layout);
         formatter.format(row, &self.select_capabilities(row, &formatter))
     }

@@ -10,10 +10,11 @@
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::Capabilities;
+
 use super::formatter::NameFormatter;
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::Capabilities;
-use crate::gardener::capability::{ARCHITECTURE, BitLayout, CapabilityRow, traits};
+use crate::capability::{ARCHITECTURE, BitLayout, CapabilityRow, traits};
 
 /// The distinct flavors of a profile.
 pub(super) struct FlavorTree<'m, 't> {

@@ -1,21 +1,22 @@
 //! The architecture that a provider image is used or named for. An image boots on only one.
 
-use crate::base::hardware_words::{PROCESSOR, split_words};
-use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::lookup::references::list_references;
+use cpcap_base::hardware_words::{PROCESSOR, split_words};
+use cpcap_base::model::cursor::Spanned;
+
+use crate::capability::Vocabulary;
+use crate::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::provider::lookup::references::list_references;
 
 /// An image reference that `providerConfig` maps to a single architecture.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ArchitectureUse<'t> {
+pub struct ArchitectureUse<'t> {
     pub field: &'static str,
     pub artifact: Spanned<&'t str>,
     pub architecture: &'t str,
 }
 
 /// Lists a version's image references that have a single architecture.
-pub(crate) fn list_uses<'t>(
+pub fn list_uses<'t>(
     fields: &ProviderFieldNames,
     vocabulary: &Vocabulary<'t>,
     version: &ProviderVersion<'t>,
@@ -34,7 +35,7 @@ pub(crate) fn list_uses<'t>(
 }
 
 /// Returns the architecture in a reference such as `gardenlinux-arm64-1877`, if it names only one.
-pub(crate) fn find_named_architecture(reference: &str) -> Option<&'static str> {
+pub fn find_named_architecture(reference: &str) -> Option<&'static str> {
     let mut architectures = split_words(reference).filter_map(|word| PROCESSOR.read_keyword(word));
     let first = architectures.next()?;
     architectures.all(|other| other == first).then_some(first)

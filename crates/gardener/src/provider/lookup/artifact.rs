@@ -1,9 +1,10 @@
 //! Image lookup results and errors.
 
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::gardener::provider::Provider;
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+
+use crate::provider::Provider;
 
 #[derive(Clone, Debug)]
 pub struct Artifact<'t> {
@@ -44,7 +45,7 @@ pub enum NoArtifact {
 
 impl NoArtifact {
     /// All values that [`NoArtifact::code`] can return.
-    pub(crate) const CODES: [&str; 9] = [
+    pub const CODES: [&str; 9] = [
         "unknownMachineType",
         "noImage",
         "noVersion",
@@ -58,7 +59,7 @@ impl NoArtifact {
 
     /// Returns a stable identifier for the error.
     #[must_use]
-    pub(crate) fn code(&self) -> &'static str {
+    pub fn code(&self) -> &'static str {
         match self {
             Self::UnknownMachineType => "unknownMachineType",
             Self::Absent(AbsentEntry::Image) => "noImage",
@@ -74,7 +75,7 @@ impl NoArtifact {
 
     /// Returns the span of the offending `providerConfig` entry, if there is one.
     #[must_use]
-    pub(crate) fn place(&self) -> Option<Span> {
+    pub fn place(&self) -> Option<Span> {
         match self {
             Self::Incompatible { flavors } => flavors.first().map(|(span, _)| *span),
             Self::Ambiguous(flavors) => flavors.first().copied(),
@@ -84,7 +85,7 @@ impl NoArtifact {
     }
 
     /// Removes the spans of flavors, which differ between versions and regions that fail alike.
-    pub(crate) fn without_positions(&self) -> Self {
+    pub fn without_positions(&self) -> Self {
         let nowhere = Span::default();
         match self {
             Self::Incompatible { flavors } => Self::Incompatible {
@@ -108,14 +109,14 @@ pub struct MissingArtifact {
 
 impl MissingArtifact {
     #[must_use]
-    pub(crate) fn new(why: NoArtifact, provider: &'static Provider) -> Self {
+    pub fn new(why: NoArtifact, provider: &'static Provider) -> Self {
         let webhook = provider.lookup.rejects(&why).then_some(provider.name);
         Self { why, webhook }
     }
 
     /// Whether the image is definitely unavailable.
     #[must_use]
-    pub(crate) fn is_certain(&self) -> bool {
+    pub fn is_certain(&self) -> bool {
         self.why != NoArtifact::Elsewhere
     }
 }

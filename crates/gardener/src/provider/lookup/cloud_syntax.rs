@@ -1,7 +1,8 @@
 //! Compares an image reference with the syntax that its cloud documents.
 
+use cpcap_base::yaml::template;
+
 use super::syntax::{AMI_PREFIX, ReferenceSyntax, is_complete_ami, is_uuid};
-use crate::base::yaml::template;
 
 /// A shorter ID may be a made-up one, which stands out only among real ones.
 const MIN_REAL_AMI_LENGTH: usize = 11;
@@ -11,7 +12,7 @@ const MAX_GCP_NAME_LENGTH: usize = 63;
 const MAX_EXAMPLE_LENGTH: usize = 2;
 
 /// Returns why the cloud cannot have such an image, as the predicate of a sentence.
-pub(crate) fn find_syntax_error(syntax: ReferenceSyntax, value: &str) -> Option<&'static str> {
+pub fn find_syntax_error(syntax: ReferenceSyntax, value: &str) -> Option<&'static str> {
     let error = match syntax {
         ReferenceSyntax::Ami => find_ami_error(value),
         ReferenceSyntax::GcpImage => find_gcp_error(value),

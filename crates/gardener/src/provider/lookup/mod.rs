@@ -5,35 +5,32 @@
 //! `resolve` selects one of them for a machine type, and `offers` does so for many regions at once.
 //! `strategy` describes how the providers differ.
 
-pub(crate) mod architectures;
+pub mod architectures;
 mod artifact;
-pub(crate) mod cloud_syntax;
+pub mod cloud_syntax;
 mod offers;
-pub(crate) mod references;
+pub mod references;
 mod resolve;
 pub(crate) mod shared_names;
 mod strategy;
-pub(crate) mod syntax;
+pub mod syntax;
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::{
-    BitLayout, CapabilityRow, RowCache, Vocabulary, WorkerRequirements,
-};
-use crate::gardener::provider::Provider;
-use crate::gardener::provider::config::{ProviderImage, ProviderImages, ProviderVersion};
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
 
-pub(crate) use crate::gardener::provider::candidate::{
-    FlavorCandidate, by_architecture, flavors, legacy_format,
-};
+use crate::capability::{BitLayout, CapabilityRow, RowCache, Vocabulary, WorkerRequirements};
+use crate::provider::Provider;
+use crate::provider::config::{ProviderImage, ProviderImages, ProviderVersion};
 
-pub use artifact::AbsentEntry;
-pub use artifact::Artifact;
-pub(crate) use artifact::MissingArtifact;
-pub use artifact::NoArtifact;
-pub(crate) use offers::{EquivalentRegions, InRegions, RegionalArtifacts};
-pub(crate) use strategy::{ArtifactLookup, EntrySelection, FindInEntry, LookupStrategy};
+pub use crate::provider::candidate::FlavorCandidate;
+pub(crate) use crate::provider::candidate::{by_architecture, flavors, legacy_format};
+
+pub use artifact::{AbsentEntry, Artifact, MissingArtifact, NoArtifact};
+pub use offers::InRegions;
+pub(crate) use offers::{EquivalentRegions, RegionalArtifacts};
+pub use strategy::EntrySelection;
+pub(crate) use strategy::{ArtifactLookup, FindInEntry, LookupStrategy};
 
 /// A `providerConfig` indexed for image lookups.
 #[derive(Debug)]
@@ -90,37 +87,36 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     #[must_use]
-    pub(crate) fn core(&self) -> &'a CloudProfile<'t> {
+    pub fn core(&self) -> &'a CloudProfile<'t> {
         self.core
     }
 
     /// Returns the profile's capability definitions, or the provider's defaults for a legacy
     /// profile.
     #[must_use]
-    pub(crate) fn vocabulary(&self) -> &Vocabulary<'t> {
+    pub fn vocabulary(&self) -> &Vocabulary<'t> {
         &self.vocabulary
     }
 
-    #[must_use]
     pub(crate) fn row(&self, candidate: &FlavorCandidate<'_, 't>) -> CapabilityRow<'t> {
         self.layout.row(&candidate.capabilities)
     }
 
     #[must_use]
-    pub(crate) fn provider(&self) -> &'static Provider {
+    pub fn provider(&self) -> &'static Provider {
         self.provider
     }
 
     /// Applies a worker pool's requirements to subsequent lookups.
     #[must_use]
-    pub(crate) fn for_worker(mut self, demand: WorkerRequirements) -> Self {
+    pub fn for_worker(mut self, demand: WorkerRequirements) -> Self {
         self.requirements = Some(demand);
         self
     }
 
     /// Switches to bastion lookups, which ignore the architecture of the resolved image.
     #[must_use]
-    pub(crate) fn for_bastion(mut self) -> Self {
+    pub fn for_bastion(mut self) -> Self {
         self.is_for_bastion = true;
         self
     }
@@ -128,19 +124,19 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Whether the provider uses flavor selection. If not, [`Self::lookup_without_flavors`] gives
     /// the result.
     #[must_use]
-    pub(crate) fn is_by_flavor(&self) -> bool {
+    pub fn is_by_flavor(&self) -> bool {
         self.provider.lookup.is_by_flavor()
     }
 
     /// Whether image references are regional.
     #[must_use]
-    pub(crate) fn is_regional(&self) -> bool {
+    pub fn is_regional(&self) -> bool {
         self.provider.fields.in_region.is_some()
     }
 
     /// Whether image references are independent of the machine type.
     #[must_use]
-    pub(crate) fn is_direct(&self) -> bool {
+    pub fn is_direct(&self) -> bool {
         self.direct_lookup().is_some()
     }
 
@@ -152,7 +148,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ///
     /// # Errors
     /// Fails if `providerConfig` has no matching entry.
-    pub(crate) fn candidates(
+    pub fn candidates(
         &self,
         image: &str,
         version: &str,
@@ -204,12 +200,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Whether a version's flavors are known to be distinct in every region. This cannot be
     /// determined if legacy entries are involved.
     #[must_use]
-    pub(crate) fn all_differ(
-        &self,
-        image: &str,
-        version: &str,
-        rows: &mut RowCache<'_, 'a, 't>,
-    ) -> bool {
+    pub fn all_differ(&self, image: &str, version: &str, rows: &mut RowCache<'_, 'a, 't>) -> bool {
         let mut seen: Vec<usize> = Vec::new();
         self.entries(image, version).flatten().all(|entry| {
             !entry.flavors.is_empty()
@@ -223,7 +214,6 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     /// Determines which `providerConfig` entry is missing after a failed lookup.
-    #[must_use]
     pub(crate) fn absent(&self, image: &str, version: &str) -> AbsentEntry {
         if !self.images.contains_key(image) {
             return AbsentEntry::Image;
@@ -248,12 +238,11 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Counts a version's region mappings.
     #[must_use]
-    pub(crate) fn mappings(&self, image: &str, version: &str) -> usize {
+    pub fn mappings(&self, image: &str, version: &str) -> usize {
         self.entries(image, version).flatten().map(|entry| entry.mappings().count()).sum()
     }
 
     /// Returns the distinct regions in which an image version is mapped.
-    #[must_use]
     pub(crate) fn named_regions(&self, image: &str, version: &str) -> Vec<&'t str> {
         let mut seen = HashSet::new();
         let mut regions = Vec::new();

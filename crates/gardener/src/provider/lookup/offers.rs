@@ -3,12 +3,12 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::cloudprofile::MachineType;
 use smallvec::SmallVec;
 
-use crate::base::model::cloudprofile::MachineType;
-use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
-use crate::gardener::provider::lookup::artifact::is_same_result;
-use crate::gardener::provider::lookup::{Artifact, Catalog, FlavorCandidate, NoArtifact};
+use crate::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
+use crate::provider::lookup::artifact::is_same_result;
+use crate::provider::lookup::{Artifact, Catalog, FlavorCandidate, NoArtifact};
 
 /// Whether a region has candidates and, for each, the number of its row and whether it lacks a name.
 type RegionKey = (bool, SmallVec<(usize, bool), 8>);
@@ -37,14 +37,13 @@ pub(crate) struct EquivalentRegions<'a, 't, 'r> {
 
 /// A lookup result shared by several regions.
 #[derive(Clone, Debug)]
-pub(crate) struct InRegions<'r, 't> {
+pub struct InRegions<'r, 't> {
     pub regions: Vec<&'r str>,
     pub found: Result<Artifact<'t>, NoArtifact>,
 }
 
 impl<'a, 't> Catalog<'a, 't> {
     /// Precomputes a version's candidates for the given regions.
-    #[must_use]
     pub(crate) fn regional_artifacts<'c, 'r>(
         &'c self,
         image: &'c str,
@@ -98,7 +97,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Resolves an image in several regions, grouping equal results in order of first occurrence.
     #[must_use]
-    pub(crate) fn by_region<'r>(
+    pub fn by_region<'r>(
         &self,
         image: &str,
         version: &str,
@@ -195,7 +194,6 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
 
     /// Returns the groups of equivalent regions, which are empty if flavor selection does not
     /// apply.
-    #[must_use]
     pub(crate) fn alike(&self) -> &[EquivalentRegions<'a, 't, 'r>] {
         &self.groups
     }

@@ -1,17 +1,18 @@
 //! Lists the image references of a `providerConfig` entry, in both formats.
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::version::Version;
-use crate::base::yaml::template;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
-use crate::gardener::provider::config::{
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml::template;
+
+use crate::capability::{ARCHITECTURE, Vocabulary, declared_values};
+use crate::provider::config::{
     ArchitectureAt, ImageReference, ProviderFieldNames, ProviderFlavor, ProviderVersion,
     RegionMapping,
 };
 
 /// A non-empty image reference, and the machines that get it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ReferenceUse<'t> {
+pub struct ReferenceUse<'t> {
     pub field: &'static str,
     pub artifact: Spanned<&'t str>,
     /// Empty for a global image.
@@ -22,12 +23,12 @@ pub(crate) struct ReferenceUse<'t> {
 
 impl ReferenceUse<'_> {
     /// Whether the reference always stands for the same build, unlike a name or an alias.
-    pub(crate) fn is_pinned(&self, fields: &ProviderFieldNames) -> bool {
+    pub fn is_pinned(&self, fields: &ProviderFieldNames) -> bool {
         fields.of_one_architecture.contains(&self.field) && !self.is_alias()
     }
 
     /// Whether the reference is meant to stand for one build after another.
-    pub(crate) fn is_alias(&self) -> bool {
+    pub fn is_alias(&self) -> bool {
         let reference = *self.artifact;
         let tail = reference.rsplit([':', '/']).next().unwrap_or_default();
         // A gallery image without a version stands for the latest one.
@@ -43,12 +44,12 @@ impl ReferenceUse<'_> {
 
     /// Whether the ID exists in only one region: an AMI, or a custom image on Alibaba Cloud. Regions
     /// of OpenStack can share an image service.
-    pub(crate) fn is_regional(&self) -> bool {
+    pub fn is_regional(&self) -> bool {
         !self.region.is_empty() && (self.field == "ami" || self.artifact.starts_with("m-"))
     }
 }
 
-pub(crate) fn list_references<'t>(
+pub fn list_references<'t>(
     fields: &ProviderFieldNames,
     vocabulary: &Vocabulary<'t>,
     version: &ProviderVersion<'t>,
@@ -88,7 +89,7 @@ pub(crate) fn list_references<'t>(
 }
 
 /// Whether two versions differ in more than a suffix. Variants of a release can share an image.
-pub(crate) fn are_different_releases(first: &str, second: &str) -> bool {
+pub fn are_different_releases(first: &str, second: &str) -> bool {
     let parse =
         |text| Version::parse(text).map(|parsed| (parsed.major, parsed.minor, parsed.patch));
     first != second && matches!((parse(first), parse(second)), (Some(a), Some(b)) if a != b)

@@ -1,13 +1,14 @@
 //! Selects the image reference for a machine type. Provider flavors are selected by the same
 //! algorithm as those in `spec.machineImages`.
 
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::cursor::Spanned;
+
+use crate::capability::{
     ARCHITECTURE, CapabilityRow, SelectionOutcome, WorkerRequirements, choose_flavor, worker,
 };
-use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::lookup::{
+use crate::merge::architecture_only;
+use crate::provider::lookup::{
     Artifact, Catalog, FlavorCandidate, LookupStrategy, MissingArtifact, NoArtifact,
 };
 
@@ -34,7 +35,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ///
     /// # Errors
     /// Returns the lookup error and its effect on admission.
-    pub(crate) fn find_for(
+    pub fn find_for(
         &self,
         (image, version): (&str, &str),
         region: &str,
@@ -114,7 +115,6 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Performs a lookup that is independent of the machine type, because the provider has no
     /// flavors or uses the first match for this profile. Returns `None` if flavor selection is
     /// required.
-    #[must_use]
     pub(crate) fn lookup_without_flavors(
         &self,
         image: &str,
@@ -152,7 +152,6 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// Converts a result of [`Self::lookup_without_flavors`] to an image reference, ignoring its
     /// capabilities.
-    #[must_use]
     pub(crate) fn artifact_without_flavors(
         &self,
         candidate: &FlavorCandidate<'_, 't>,
@@ -167,7 +166,6 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     /// Encodes a machine type's capabilities, using the pool's architecture as a fallback.
-    #[must_use]
     pub(crate) fn machine_row(
         &self,
         machine_type: &MachineType<'t>,
@@ -253,7 +251,6 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     /// Returns a flavor's reference fields and their values.
-    #[must_use]
     pub(crate) fn names(
         &self,
         candidate: &FlavorCandidate<'_, 't>,
@@ -278,7 +275,6 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     /// Builds the image reference of a flavor.
-    #[must_use]
     pub(crate) fn artifact(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         let capabilities = candidate.capabilities.clone().into_owned();
         Artifact { capabilities, ..self.artifact_without_flavors(candidate) }

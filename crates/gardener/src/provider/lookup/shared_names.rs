@@ -1,6 +1,6 @@
 //! Finds the versions that have the same provider image. What one says about it holds for all.
 
-use crate::gardener::provider::config::{ImageReference, ProviderImages};
+use crate::provider::config::{ImageReference, ProviderImages};
 
 /// Lists the names and capability values of the other versions that have one of the global `references`.
 pub(crate) fn list_shared_names<'t>(

@@ -1,12 +1,13 @@
 //! The image lookup configuration that each provider module supplies.
 
+use cpcap_base::model::cloudprofile::CapabilityDefinition;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+
 use super::artifact::NoArtifact;
-use crate::base::model::cloudprofile::CapabilityDefinition;
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
-use crate::gardener::provider::candidate::FlavorCandidate;
-use crate::gardener::provider::config::ProviderVersion;
+use crate::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
+use crate::provider::candidate::FlavorCandidate;
+use crate::provider::config::ProviderVersion;
 
 /// The capability definitions that most providers assume for legacy profiles.
 pub(crate) const ARCHITECTURE_ONLY: &[(&str, &[&str])] = &[(ARCHITECTURE, &ARCHITECTURES)];
@@ -91,7 +92,7 @@ impl ArtifactLookup {
     /// Whether a webhook rejects a Shoot for this lookup error. Only the controller checks the
     /// architecture of the resolved image.
     #[must_use]
-    pub(crate) fn rejects(&self, error: &NoArtifact) -> bool {
+    pub fn rejects(&self, error: &NoArtifact) -> bool {
         match error {
             NoArtifact::NoArchitecture(_) => false,
             NoArtifact::Nameless(_) => self.judges_shoots && self.needs_name,
@@ -100,7 +101,6 @@ impl ArtifactLookup {
     }
 
     /// Builds the configuration for a provider without capability support.
-    #[must_use]
     pub(crate) const fn plain(way: LookupStrategy) -> Self {
         Self {
             way,

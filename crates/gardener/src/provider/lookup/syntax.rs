@@ -2,9 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use crate::base::sanitize::escape_line;
-use crate::base::yaml::template;
-use crate::gardener::provider;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::yaml::template;
+
+use crate::provider;
 
 pub(super) const AMI_PREFIX: &str = "ami-";
 const PATH_SEPARATORS: [char; 2] = ['/', ':'];
@@ -29,7 +30,7 @@ const PLACEHOLDERS: [&str; 8] =
 
 /// The syntax that a cloud documents for a reference field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ReferenceSyntax {
+pub enum ReferenceSyntax {
     Ami,
     AlicloudId,
     /// The path of a resource, or of an image in a gallery.
@@ -45,7 +46,7 @@ pub(crate) enum ReferenceSyntax {
 }
 
 impl ReferenceSyntax {
-    pub(crate) fn new(provider: &str, field: &str) -> Self {
+    pub fn new(provider: &str, field: &str) -> Self {
         provider::find(provider).map_or(Self::Opaque, |provider| (provider.reference_syntax)(field))
     }
 
@@ -55,7 +56,7 @@ impl ReferenceSyntax {
     }
 
     /// The forms by which one reference can stand out from the others.
-    pub(crate) fn shapes(self) -> &'static [Shape] {
+    pub fn shapes(self) -> &'static [Shape] {
         match self {
             Self::Ami => &[AMI, COMPLETE_AMI, NO_WORD],
             Self::Uuid => &[UUID, NO_WORD],
@@ -107,7 +108,7 @@ impl ReferenceSyntax {
 }
 
 /// Returns why a value cannot refer to an image, as the predicate of a sentence.
-pub(crate) fn find_defect(value: &str, syntax: ReferenceSyntax) -> Option<&'static str> {
+pub fn find_defect(value: &str, syntax: ReferenceSyntax) -> Option<&'static str> {
     let is_plain = |byte: u8| PLAIN_BYTES[usize::from(byte)];
     // A large profile has tens of thousands of references, and nearly all are like this.
     if let [b'a'..=b'z', rest @ .., b'a'..=b'z' | b'0'..=b'9'] = value.as_bytes()
@@ -147,11 +148,7 @@ pub(crate) fn find_defect(value: &str, syntax: ReferenceSyntax) -> Option<&'stat
 }
 
 /// Returns why `value` cannot be the next release of the image `previous`.
-pub(crate) fn find_mismatch(
-    value: &str,
-    previous: &str,
-    syntax: ReferenceSyntax,
-) -> Option<&'static str> {
+pub fn find_mismatch(value: &str, previous: &str, syntax: ReferenceSyntax) -> Option<&'static str> {
     if syntax == ReferenceSyntax::Ami && previous.starts_with(AMI_PREFIX) && !has_ami_prefix(value)
     {
         Some("is not an AMI ID")
@@ -164,7 +161,7 @@ pub(crate) fn find_mismatch(
 }
 
 /// A form that the references of a profile can have in common.
-pub(crate) struct Shape {
+pub struct Shape {
     pub plural: &'static str,
     pub matches: fn(&str) -> bool,
     /// Whether the cloud requires it, so that several references cannot excuse each other.
@@ -191,7 +188,7 @@ const NO_WORD: Shape =
     Shape::usual("more than a word or a number", |value| !is_word_or_number(value));
 
 /// Recognizes an obvious example, such as `ami-1`.
-pub(crate) fn is_example(value: &str) -> bool {
+pub fn is_example(value: &str) -> bool {
     value
         .strip_prefix(AMI_PREFIX)
         .is_some_and(|id| (1..=4).contains(&id.len()) && is_hexadecimal(id))

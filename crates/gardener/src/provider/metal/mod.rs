@@ -2,25 +2,23 @@
 //! (`docs/gardener/providers/metal.md`). Images are defined in the controller's configuration
 //! rather than in `providerConfig`.
 
-pub(crate) mod shoots;
+pub mod shoots;
 
 use std::collections::{BTreeSet, HashSet};
 
 use self::shoots::Partition;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::url::GoUrl;
-use crate::base::model::version::Version;
-use crate::gardener::provider::checks::ProviderChecks;
-use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
-use crate::gardener::provider::mapping::ImageMapping;
-use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules};
-use crate::gardener::provider::setting_lists::{
-    SettingList, SettingQuery, UsedEntry, list_items, to_json,
-};
-use crate::gardener::provider::settings::ProviderSettings;
-use crate::gardener::provider::value_formats;
-use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema};
+use crate::provider::checks::ProviderChecks;
+use crate::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::provider::mapping::ImageMapping;
+use crate::provider::node_rules::{InPlaceSupport, NodeRules};
+use crate::provider::setting_lists::{SettingList, SettingQuery, UsedEntry, list_items, to_json};
+use crate::provider::settings::ProviderSettings;
+use crate::provider::value_formats;
+use crate::provider::{PROVIDER_CONFIG, Provider, schema};
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::url::GoUrl;
+use cpcap_base::model::version::Version;
 use serde_json::json;
 
 pub(crate) static PROVIDER: Provider = Provider {

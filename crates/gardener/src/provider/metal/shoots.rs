@@ -1,12 +1,13 @@
 //! Compares a Shoot with the partitions, firewalls and images of its profile
 //! (`docs/gardener/providers/metal.md#shoots`). Unchanged values are compared too.
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::Path;
-use crate::base::model::version::Version;
-use crate::base::yaml::template;
-use crate::gardener::provider::shoots::{
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::Path;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml::template;
+
+use crate::provider::shoots::{
     PROVIDER, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
 };
 
@@ -163,7 +164,7 @@ fn compare_firewall<'t>(
 }
 
 /// Whether an error says that the profile has no firewall controller version for `auto` to select.
-pub(crate) fn lacks_automatic_version(field: &str, value: &str) -> bool {
+pub fn lacks_automatic_version(field: &str, value: &str) -> bool {
     field == "controllerVersion" && value == "auto"
 }
 

@@ -3,13 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::Path;
-use crate::base::release::Behavior;
-use crate::gardener::provider::PROVIDER_CONFIG;
-use crate::gardener::provider::fault::{
-    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
-};
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::Path;
+use cpcap_base::release::Behavior;
+
+use crate::provider::PROVIDER_CONFIG;
+use crate::provider::fault::{MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors};
 
 static CONSTRAINTS: Path<'static> = PROVIDER_CONFIG.field("constraints");
 static POOLS: Path<'static> = CONSTRAINTS.field("floatingPools");

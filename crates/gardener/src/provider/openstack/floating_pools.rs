@@ -1,7 +1,7 @@
 //! Selects the profile's floating pool for a name, region and domain
 //! (`docs/gardener/providers/openstack.md#floating-pools`).
 
-use crate::base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::cursor::{Cursor, Spanned};
 
 /// An entry of `constraints.floatingPools`.
 #[derive(Clone, Copy)]

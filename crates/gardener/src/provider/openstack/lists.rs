@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::floating_pools::{FloatingPool, list_supplying_pools, select_pools};
-use crate::gardener::provider::added_entries::has_purpose;
-use crate::gardener::provider::setting_lists::{
+use crate::provider::added_entries::has_purpose;
+use crate::provider::setting_lists::{
     NAME, REGION, SettingList, SettingQuery, UsedEntry, list_items, list_storage_classes, to_json,
 };
 

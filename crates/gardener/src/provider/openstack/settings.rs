@@ -5,14 +5,13 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::{FieldPath, Path};
-use crate::base::model::pem;
-use crate::gardener::provider::PROVIDER_CONFIG;
-use crate::gardener::provider::fault::{
-    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
-};
-use crate::gardener::provider::openstack::constraints::forbid_empty;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_base::model::pem;
+
+use crate::provider::PROVIDER_CONFIG;
+use crate::provider::fault::{MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::provider::openstack::constraints::forbid_empty;
 
 static KEYSTONES: Path<'static> = PROVIDER_CONFIG.field("keyStoneURLs");
 

@@ -2,16 +2,17 @@
 //! (`docs/gardener/providers/openstack.md#shoots`). On update, only server group policies are
 //! compared if they are unchanged.
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::Path;
-use crate::base::model::shape;
-use crate::base::model::shoot::{ProviderConfig, Worker};
-use crate::base::yaml::template;
-use crate::gardener::provider::openstack::PROVIDER;
-use crate::gardener::provider::openstack::floating_pools::{self, FloatingPool};
-use crate::gardener::provider::schema;
-use crate::gardener::provider::shoots::{
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shape;
+use cpcap_base::model::shoot::{ProviderConfig, Worker};
+use cpcap_base::yaml::template;
+
+use crate::provider::openstack::PROVIDER;
+use crate::provider::openstack::floating_pools::{self, FloatingPool};
+use crate::provider::schema;
+use crate::provider::shoots::{
     self, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
 };
 

@@ -1,17 +1,18 @@
 //! Validates a pool's machine image: availability, compatibility and container runtimes.
 
-use crate::base::finding::ErrorType::{Invalid, NotSupported};
-use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised::cmp_normalised;
-use crate::base::model::path::Path;
-use crate::base::model::shoot::{ProviderConfig, Worker, WorkerCri};
-use crate::base::model::version::Version;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::shoot::admission::pool::PoolAdmission;
-use crate::gardener::shoot::admission::{MAX_LISTED, kubelet_version};
-use crate::gardener::shoot::error::{ImageCause, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::read_or_empty;
+use cpcap_base::finding::ErrorType::{Invalid, NotSupported};
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::normalised::cmp_normalised;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shoot::{ProviderConfig, Worker, WorkerCri};
+use cpcap_base::model::version::Version;
+
+use crate::capability::WorkerRequirements;
+use crate::shoot::admission::pool::PoolAdmission;
+use crate::shoot::admission::{MAX_LISTED, kubelet_version};
+use crate::shoot::error::{ImageCause, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::read_or_empty;
 
 impl<'a> PoolAdmission<'_, 'a> {
     /// Validates the image and its capabilities. `path` is that of `machine`.

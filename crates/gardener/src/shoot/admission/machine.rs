@@ -1,15 +1,14 @@
 //! Validates a pool's machine type, then its image. The API server stops at the first error.
 
-use crate::base::finding::ErrorType::{Invalid, NotSupported};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::shoot::admission::MAX_LISTED;
-use crate::gardener::shoot::admission::pool::PoolAdmission;
-use crate::gardener::shoot::error::{
-    EnumeratedField, MachineTypeCause, ShootErrorReason, ShootErrors,
-};
-use crate::gardener::shoot::statics::ARCHITECTURES;
+use cpcap_base::finding::ErrorType::{Invalid, NotSupported};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::capability::ARCHITECTURE;
+use crate::shoot::admission::MAX_LISTED;
+use crate::shoot::admission::pool::PoolAdmission;
+use crate::shoot::error::{EnumeratedField, MachineTypeCause, ShootErrorReason, ShootErrors};
+use crate::shoot::statics::ARCHITECTURES;
 
 impl<'a> PoolAdmission<'_, 'a> {
     /// Validates machine type, image and runtimes. After an error, independent checks still run and

@@ -9,18 +9,19 @@ pub(super) use pool::{PoolAdmission, PoolKubelet};
 
 use std::collections::BTreeSet;
 
-use crate::base::finding::ErrorType::{Forbidden, Invalid, NotSupported};
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::Path;
-use crate::base::model::shoot::{ProviderConfig, Shoot, Worker};
-use crate::base::model::version::Version;
-use crate::gardener::shoot::catalog::ProfileCatalog;
-use crate::gardener::shoot::error::{PoolSkipReason, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
-use crate::gardener::shoot::request::StoredShoot;
-use crate::gardener::shoot::unmanaged::ImagePolicy;
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid, NotSupported};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shoot::{ProviderConfig, Shoot, Worker};
+use cpcap_base::model::version::Version;
+
+use crate::shoot::catalog::ProfileCatalog;
+use crate::shoot::error::{PoolSkipReason, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
+use crate::shoot::request::StoredShoot;
+use crate::shoot::unmanaged::ImagePolicy;
 
 /// The objects that admission compares a Shoot with.
 #[derive(Clone, Copy, Debug)]
@@ -258,7 +259,7 @@ fn validate_node_limit<'a>(
 
 /// The sum of the pools' minimum sizes.
 #[must_use]
-pub(crate) fn minimum_node_count(shoot: &Shoot<'_>) -> i64 {
+pub fn minimum_node_count(shoot: &Shoot<'_>) -> i64 {
     shoot.workers.iter().fold(0, |sum: i64, worker| sum.saturating_add(worker.minimum.unwrap_or(0)))
 }
 

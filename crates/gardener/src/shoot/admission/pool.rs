@@ -2,14 +2,13 @@
 
 use std::collections::HashMap;
 
-use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported};
-use crate::base::model::path::Path;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::shoot::{KubeletReservations, Shoot, Worker};
-use crate::gardener::shoot::admission::{
-    AdmissionContext, MAX_LISTED, validate_kubernetes_version,
-};
-use crate::gardener::shoot::error::{ShootErrorReason, ShootErrors};
+use cpcap_base::finding::ErrorType::{Duplicate, Invalid, NotSupported};
+use cpcap_base::model::path::Path;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::shoot::{KubeletReservations, Shoot, Worker};
+
+use crate::shoot::admission::{AdmissionContext, MAX_LISTED, validate_kubernetes_version};
+use crate::shoot::error::{ShootErrorReason, ShootErrors};
 
 /// The kubelet settings that admission checks a pool with.
 #[derive(Clone, Copy, Debug)]

@@ -1,10 +1,11 @@
 //! Validates a pool's size, `maxSurge` and `maxUnavailable`.
 
-use crate::base::finding::ErrorType::{Forbidden, Invalid};
-use crate::base::model::cursor::{IntOrString, Spanned};
-use crate::base::model::path::Path;
-use crate::base::model::shoot::{UpdateStrategy, Worker};
-use crate::gardener::shoot::error::{RolloutBudgetError, ShootErrorReason, ShootErrors};
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid};
+use cpcap_base::model::cursor::{IntOrString, Spanned};
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shoot::{UpdateStrategy, Worker};
+
+use crate::shoot::error::{RolloutBudgetError, ShootErrorReason, ShootErrors};
 
 pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let minimum = worker.minimum.unwrap_or(0);

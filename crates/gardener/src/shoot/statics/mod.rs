@@ -12,18 +12,19 @@ pub(super) use settings::{MAX_SYSCTL_LENGTH, MAX_SYSCTL_SEGMENT, is_sysctl};
 
 use std::collections::BTreeMap;
 
-use crate::base::config::Gates;
-use crate::base::finding::ErrorType::{Forbidden, Invalid};
-use crate::base::model::name::label_faults;
-use crate::base::model::shoot::Shoot;
-use crate::base::release::GardenerRelease;
-use crate::gardener::shoot::error::{
+use cpcap_base::config::Gates;
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid};
+use cpcap_base::model::name::label_faults;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::release::GardenerRelease;
+
+use crate::shoot::error::{
     DuplicateKind, MissingShootField, NameKind, ShootErrorReason, ShootErrors,
 };
-use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
-use crate::gardener::shoot::reference;
-use crate::gardener::shoot::request::StoredShoot;
-use crate::gardener::shoot::unmanaged::ImagePolicy;
+use crate::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
+use crate::shoot::reference;
+use crate::shoot::request::StoredShoot;
+use crate::shoot::unmanaged::ImagePolicy;
 
 /// Everything that static validation needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]

@@ -2,23 +2,24 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::finding::ErrorType::{Forbidden, Invalid, TooLong};
-use crate::base::model::constraint::Operator;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::name::label_faults;
-use crate::base::model::normalised::cmp_normalised;
-use crate::base::model::path::Path;
-use crate::base::model::shoot::{Shoot, UpdateStrategy, Volume, Worker};
-use crate::base::model::version::Version;
-use crate::gardener::shoot::defaults::CONTAINERD;
-use crate::gardener::shoot::error::{
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid, TooLong};
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::name::label_faults;
+use cpcap_base::model::normalised::cmp_normalised;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shoot::{Shoot, UpdateStrategy, Volume, Worker};
+use cpcap_base::model::version::Version;
+
+use crate::shoot::defaults::CONTAINERD;
+use crate::shoot::error::{
     DuplicateKind, EnumeratedField, MissingShootField, NameKind, ShootErrorReason, ShootErrors,
 };
-use crate::gardener::shoot::fields::{read_if_set, read_or_empty};
-use crate::gardener::shoot::statics::{StaticContext, counts, settings};
+use crate::shoot::fields::{read_if_set, read_or_empty};
+use crate::shoot::statics::{StaticContext, counts, settings};
 
 /// The supported architectures.
-pub(in crate::gardener::shoot) static ARCHITECTURES: &[&str] = &["amd64", "arm64"];
+pub(in crate::shoot) static ARCHITECTURES: &[&str] = &["amd64", "arm64"];
 static STRATEGIES: [&str; 3] = [
     UpdateStrategy::AutoRolling.as_str(),
     UpdateStrategy::AutoInPlace.as_str(),

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::finding::ErrorType::{Forbidden, Invalid, TooLong};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::name::{annotation_key_faults, label_value_faults, qualified_name_faults};
-use crate::base::model::path::Path;
-use crate::base::model::pem::first_certificate;
-use crate::base::model::shoot::{ClusterAutoscaler, MachineControllerManager, Worker};
-use crate::base::source::Span;
-use crate::gardener::shoot::error::{
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid, TooLong};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::name::{annotation_key_faults, label_value_faults, qualified_name_faults};
+use cpcap_base::model::path::Path;
+use cpcap_base::model::pem::first_certificate;
+use cpcap_base::model::shoot::{ClusterAutoscaler, MachineControllerManager, Worker};
+use cpcap_base::source::Span;
+
+use crate::shoot::error::{
     AllowedRange, DuplicateKind, EnumeratedField, MissingShootField, ShootErrorReason, ShootErrors,
     SysctlError,
 };
-use crate::gardener::shoot::statics::system::may_run_system_components;
+use crate::shoot::statics::system::may_run_system_components;
 
 /// The limit for the total size of annotation keys and values, in bytes.
 const MAX_ANNOTATIONS_SIZE: usize = 256 << 10;

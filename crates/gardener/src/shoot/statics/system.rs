@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::finding::ErrorType::Forbidden;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::shoot::error::{ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::WORKERS;
+use cpcap_base::finding::ErrorType::Forbidden;
+use cpcap_base::model::shoot::{Shoot, Worker};
+
+use crate::shoot::error::{ShootErrorReason, ShootErrors};
+use crate::shoot::fields::WORKERS;
 
 /// Whether a pool may run system components.
 pub(super) fn may_run_system_components(worker: &Worker<'_>) -> bool {

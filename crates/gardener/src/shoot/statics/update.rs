@@ -1,17 +1,18 @@
 //! Static validation of updates (`docs/gardener/shoot.md#static-rules-for-updates`).
 
-use crate::base::finding::ErrorType::{Forbidden, Invalid};
-use crate::base::model::constraint::Operator;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::normalised::cmp_normalised;
-use crate::base::model::path::Path;
-use crate::base::model::shoot::{Shoot, Volume, Worker};
-use crate::base::model::version::Version;
-use crate::base::release::Behavior;
-use crate::gardener::shoot::error::{ImmutabilityReason, ShootErrorReason, ShootErrors};
-use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS, read_or_empty};
-use crate::gardener::shoot::request::StoredShoot;
-use crate::gardener::shoot::statics::StaticContext;
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid};
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::normalised::cmp_normalised;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shoot::{Shoot, Volume, Worker};
+use cpcap_base::model::version::Version;
+use cpcap_base::release::Behavior;
+
+use crate::shoot::error::{ImmutabilityReason, ShootErrorReason, ShootErrors};
+use crate::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS, read_or_empty};
+use crate::shoot::request::StoredShoot;
+use crate::shoot::statics::StaticContext;
 
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,

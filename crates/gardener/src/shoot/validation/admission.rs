@@ -2,6 +2,10 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::lifecycle::Classification::Unavailable;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::release::Behavior;
+
 use super::changes::is_spec_changed;
 use super::context::ValidationContext;
 use super::metadata::effective_name;
@@ -11,10 +15,7 @@ use super::violation::ValidationPhase;
 use super::violation::ViolationKind::{
     BlockedUpdate, Conflict, Immutable, NameTooLong, Network, Operation,
 };
-use crate::base::model::lifecycle::Classification::Unavailable;
-use crate::base::model::shoot::Shoot;
-use crate::base::release::Behavior;
-use crate::gardener::cidr::Cidr;
+use crate::cidr::Cidr;
 
 /// The limit for the Shoot name and the project name together.
 const MAX_NAME_LENGTH: usize = 21;

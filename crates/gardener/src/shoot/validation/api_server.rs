@@ -1,5 +1,9 @@
 //! `spec.kubernetes.kubeAPIServer`.
 
+use cpcap_base::finding::ErrorType::{Forbidden, Internal, Invalid};
+use cpcap_base::model::duration::Duration;
+use cpcap_base::release::Behavior;
+
 use super::context::{ShootSections, ValidationContext, group_resource};
 use super::features::{
     validate_admission_plugins, validate_feature_gates, validate_runtime_config,
@@ -12,9 +16,6 @@ use super::table::FieldRequirement::{
 use super::table::ValueBounds::{AtLeast, Between};
 use super::table::{CheckRow, check_rows, row};
 use super::violation::ViolationKind::{Conflict, MalformedVersion, OutOfRange};
-use crate::base::finding::ErrorType::{Forbidden, Internal, Invalid};
-use crate::base::model::duration::Duration;
-use crate::base::release::Behavior;
 
 const RESOURCE: StringFormat =
     StringFormat("a lowercase resource name without its API group", |text| {

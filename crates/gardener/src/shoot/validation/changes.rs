@@ -1,10 +1,10 @@
 //! Decides whether an update changes the stored spec. Writing or omitting a default does not.
 
+use cpcap_base::model::shoot::Worker;
 use serde_json::Value as Json;
 
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
-use crate::base::model::shoot::Worker;
 
 /// Fixed defaults as JSON, by the end of their path. List indexes are not part of a path.
 const DEFAULTS: &[(&str, &str)] = &[

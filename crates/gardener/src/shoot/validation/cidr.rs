@@ -2,7 +2,7 @@
 
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::{Malformed, Network};
-use crate::gardener::cidr::Cidr;
+use crate::cidr::Cidr;
 
 /// A field that holds a CIDR. Comparisons are skipped if either side is unset or malformed.
 #[derive(Clone, Copy)]

@@ -1,17 +1,17 @@
 //! The edits that the maintenance controller makes to a Shoot after it has chosen the new versions
 //! (`docs/gardener/maintenance.md#clean-up-before-an-upgrade`).
 
+use cpcap_base::config::Deployment;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::normalised;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::release::Behavior;
 use serde_json::{Value as Json, json};
 
 use super::feature_tables::{
     ADMISSION_PLUGINS, FEATURE_GATES, KubernetesFeature, NEWEST_KUBERNETES_MINOR,
 };
-use crate::base::config::Deployment;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::normalised;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Shoot;
-use crate::base::release::Behavior;
 
 /// The fields that are removed from each Kubernetes minor version on.
 const REMOVED_FIELDS: &[(u64, &str)] = &[
@@ -42,7 +42,7 @@ pub(crate) type CleanupEdit = (FieldPath, Option<Json>);
 
 /// The CredentialsBinding with which maintenance replaces a SecretBinding.
 #[derive(Clone, Debug, Default)]
-pub(crate) enum BindingSuccessor {
+pub enum BindingSuccessor {
     #[default]
     Created,
     Existing(String),
@@ -52,7 +52,7 @@ pub(crate) enum BindingSuccessor {
 
 /// Lists the edits to `manifest` for a window that results in the versions of `updated`. Locked
 /// feature gates, `runtimeConfig` and provider configuration are left alone.
-pub(crate) fn plan_cleanup(
+pub fn plan_cleanup(
     manifest: Cursor<'_>,
     updated: &Shoot<'_>,
     deployment: &Deployment,
@@ -90,7 +90,7 @@ pub(crate) fn plan_cleanup(
 }
 
 /// The part of [`plan_cleanup`] that every window performs, even if it updates no version.
-pub(crate) fn plan_routine_cleanup(
+pub fn plan_routine_cleanup(
     manifest: Cursor<'_>,
     updated: &Shoot<'_>,
     deployment: &Deployment,
@@ -130,7 +130,7 @@ pub(super) fn disallows_nginx(deployment: &Deployment) -> bool {
 }
 
 /// The name of the CredentialsBinding that maintenance creates for a SecretBinding.
-pub(crate) fn name_migrated_binding(secret_binding: &str) -> String {
+pub fn name_migrated_binding(secret_binding: &str) -> String {
     format!("force-migrated-{secret_binding}")
 }
 

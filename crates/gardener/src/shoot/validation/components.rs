@@ -1,5 +1,8 @@
 //! The controller manager, scheduler, kube-proxy, etcd and the autoscalers.
 
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::release::Behavior;
+
 use super::context::ValidationContext;
 use super::features::validate_feature_gates;
 use super::field::ShootField;
@@ -12,8 +15,6 @@ use super::table::{CheckRow, check_rows, check_section, row};
 use super::version::VersionGuard;
 use super::violation::Remedy;
 use super::violation::ViolationKind::{Conflict, OutOfRange, UnavailableInVersion, UnknownFeature};
-use crate::base::model::quantity::Quantity;
-use crate::base::release::Behavior;
 
 const WORKERLESS: &[CheckRow] = &[
     row(

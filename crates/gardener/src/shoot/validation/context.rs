@@ -2,19 +2,20 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::config::{Deployment, Preview};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::shoot::{Shoot, Worker};
+use cpcap_base::model::time::Time;
+use cpcap_base::release::Behavior;
+use cpcap_base::revisions::Revisions;
+
 use super::cidr::CidrField;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
 use super::version::VersionGuard;
-use crate::base::config::{Deployment, Preview};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::{Shoot, Worker};
-use crate::base::model::time::Time;
-use crate::base::release::Behavior;
-use crate::base::revisions::Revisions;
-use crate::gardener::field_support::FieldClassifier;
-use crate::gardener::provider::shoots::ShootWebhook;
-use crate::gardener::shoot::catalog::ProfileCatalog;
+use crate::field_support::FieldClassifier;
+use crate::provider::shoots::ShootWebhook;
+use crate::shoot::catalog::ProfileCatalog;
 
 /// One revision of a Shoot.
 #[derive(Clone, Copy)]

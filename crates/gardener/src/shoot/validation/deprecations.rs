@@ -1,13 +1,14 @@
 //! Fields that a Kubernetes version forbids. One table yields the errors, the server's warnings
 //! for earlier versions, and the upgrade blockers.
 
+use cpcap_base::model::version::Version;
+use cpcap_base::release::Behavior;
+
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
 use super::operations::{OPERATION, TWO_PHASE_ETCD_ROTATION};
 use super::violation::Remedy;
 use super::violation::ViolationKind::{Deprecated, UpgradeBlocker};
-use crate::base::model::version::Version;
-use crate::base::release::Behavior;
 
 /// A kubelet may be this many minor versions older than the control plane.
 const MAX_SKEW: u64 = 3;

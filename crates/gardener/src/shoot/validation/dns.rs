@@ -2,6 +2,9 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::finding::ErrorType::Invalid;
+use cpcap_base::release::Behavior;
+
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
 use super::formats::DNS_SUBDOMAIN;
@@ -10,8 +13,6 @@ use super::references::{
     ReferenceKind, SECRET, credentials_kinds, reference_kind, validate_reference,
 };
 use super::violation::ViolationKind::{Conflict, Immutable};
-use crate::base::finding::ErrorType::Invalid;
-use crate::base::release::Behavior;
 
 const UNMANAGED: Option<&str> = Some("unmanaged");
 

@@ -1,5 +1,11 @@
 //! Feature gates, admission plugins and `runtimeConfig`.
 
+use cpcap_base::config::NEWEST_MINOR;
+use cpcap_base::model::spelling::near;
+use cpcap_base::release::Behavior;
+use cpcap_base::yaml;
+use cpcap_base::yaml::NodeValue;
+
 use super::feature_tables::{
     ADMISSION_PLUGINS, APIS, CLIENT_GATES, CONFIGURABLE, FEATURE_GATES, KUBECONFIG,
     KubernetesFeature, NEWEST_KUBERNETES_MINOR, REQUIRED, REQUIRED_WORKERLESS,
@@ -9,11 +15,6 @@ use super::version::VersionGuard;
 use super::violation::Remedy;
 use super::violation::ValidationPhase;
 use super::violation::ViolationKind::{Disallowed, Malformed, UnknownFeature};
-use crate::base::config::NEWEST_MINOR;
-use crate::base::model::spelling::near;
-use crate::base::release::Behavior;
-use crate::base::yaml;
-use crate::base::yaml::NodeValue;
 
 /// Suggestions are costly, so a Shoot with more errors than this gets no further ones.
 const MAX_SUGGESTIONS: usize = 100;

@@ -8,22 +8,22 @@ use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
 use std::fmt::Display;
 
+use cpcap_base::config::Preview;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::spelling;
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::{ManifestText, ValueContext};
+use cpcap_base::yaml::{NodeId, NodeValue};
 use serde_json::Value as Json;
 
 use super::violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
-use crate::base::config::Preview;
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::spelling;
-use crate::base::release::GardenerRelease;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::{ManifestText, ValueContext};
-use crate::base::yaml::{NodeId, NodeValue};
-use crate::gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
+use crate::field_support::{FieldClassifier, FieldSupport, UnknownField};
 
 /// Identifies the values of a manifest that could not be read.
-pub(crate) trait UnknownValues {
+pub trait UnknownValues {
     /// Whether the value at `path`, or one of its ancestors, is unknown.
     fn covers(&self, path: &FieldPath) -> bool;
     /// Whether any part of the value at `path` is unknown.

@@ -2,14 +2,15 @@
 
 use std::net::IpAddr;
 
+use cpcap_base::model::cron::CronExpression;
+use cpcap_base::model::name;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::url::GoUrl;
+
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::Malformed;
-use crate::base::model::cron::CronExpression;
-use crate::base::model::name;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::url::GoUrl;
-use crate::gardener::cidr::Cidr;
-use crate::gardener::provider::openstack::is_uuid;
+use crate::cidr::Cidr;
+use crate::provider::openstack::is_uuid;
 
 /// A format: a description that completes "must be ...", and a test.
 #[derive(Clone, Copy)]

@@ -2,6 +2,9 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::finding::ErrorType::{Invalid, TooLong};
+use cpcap_base::model::shoot::SHOOT_PURPOSES;
+
 use super::cleanup::disallows_nginx;
 use super::context::{ShootCheck, ValidationContext};
 use super::field::{SeenValues, ShootField};
@@ -16,8 +19,6 @@ use super::table::FieldRequirement::{
 use super::table::ValueBounds::ZeroOrBetween;
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, Missing, OutOfRange};
-use crate::base::finding::ErrorType::{Invalid, TooLong};
-use crate::base::model::shoot::SHOOT_PURPOSES;
 
 pub(super) const CHECKS: &[ShootCheck] = &[
     validate_sections,

@@ -35,27 +35,24 @@ mod version;
 mod violation;
 mod workers;
 
-pub use extensions::shoot_config_types;
+pub use extensions::{ConfigSection, Extension, shoot_config_types};
 use std::collections::HashSet;
 
-use crate::gardener::shoot::catalog::ProfileCatalog;
+use crate::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
-pub(crate) use cleanup::{
-    BindingSuccessor, name_migrated_binding, plan_cleanup, plan_routine_cleanup,
-};
+pub use cleanup::{BindingSuccessor, name_migrated_binding, plan_cleanup, plan_routine_cleanup};
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub(crate) use context::{ShootRevision, ValidationRequest};
-pub(crate) use extensions::{ConfigSection, Extension};
-pub(crate) use field::UnknownValues;
-pub(crate) use hazards::{Hazard, HazardKind};
+pub use field::UnknownValues;
+pub use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
-pub(crate) use uncertain::UncertainViolation;
-pub(crate) use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
+pub use uncertain::UncertainViolation;
+pub use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.
 #[derive(Debug)]
-pub(crate) struct ValidationOutcome {
+pub struct ValidationOutcome {
     pub violations: Vec<Violation>,
     /// The spec of a Shoot in deletion changed, so the server skips its other update rules.
     pub skips_update_rules: bool,

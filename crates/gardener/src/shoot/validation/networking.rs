@@ -1,5 +1,7 @@
 //! `spec.networking`, and the size of the pod range that each node gets.
 
+use cpcap_base::release::Behavior;
+
 use super::context::{ShootCheck, ShootSections, ValidationContext};
 use super::extensions::Extension;
 use super::field::ShootField;
@@ -7,8 +9,7 @@ use super::formats::LABEL_VALUE;
 use super::table::FieldRequirement::{OneOf, Unique};
 use super::table::{CheckRow, check_section, row};
 use super::violation::ViolationKind::{Conflict, Immutable, Network, OutOfRange};
-use crate::base::release::Behavior;
-use crate::gardener::shoot::admission::minimum_node_count;
+use crate::shoot::admission::minimum_node_count;
 
 pub(super) const CHECKS: &[ShootCheck] = &[validate_type, validate_ranges, validate_mask_sizes];
 

@@ -7,13 +7,13 @@ use super::changes::is_spec_changed;
 use super::context::ValidationContext;
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::{Conflict, Operation};
-use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported, Required};
-use crate::base::model::shoot::Worker;
-use crate::base::model::spelling::near;
-use crate::base::release::Behavior;
 use OperationAction::{
     Complete, DeferredStart, Exclusive, Renewal, Rollout, RotationRollout, Simple, Start,
 };
+use cpcap_base::finding::ErrorType::{Duplicate, Invalid, NotSupported, Required};
+use cpcap_base::model::shoot::Worker;
+use cpcap_base::model::spelling::near;
+use cpcap_base::release::Behavior;
 
 pub(super) const OPERATION: &str = "gardener.cloud/operation";
 pub(crate) const MAINTENANCE_OPERATION: &str = "maintenance.gardener.cloud/operation";

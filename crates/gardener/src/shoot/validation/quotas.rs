@@ -3,7 +3,7 @@
 use super::context::ValidationContext;
 use super::field::ShootField;
 use super::violation::ViolationKind::Conflict;
-use crate::gardener::shoot::ProfileCatalog;
+use crate::shoot::ProfileCatalog;
 
 const COUNTED_CLASSES: [&str; 2] = ["standard", "premium"];
 

@@ -1,9 +1,10 @@
 //! References to Secrets and other objects.
 
+use cpcap_base::release::{Behavior, GardenerRelease};
+
 use super::field::{ShootField, ViolationHandle};
 use super::table::FieldRequirement::NotEmpty;
 use super::table::{check_rows, row};
-use crate::base::release::{Behavior, GardenerRelease};
 
 /// An `apiVersion` and a `kind`.
 pub(super) type ReferenceKind<'a> = (&'a str, &'a str);

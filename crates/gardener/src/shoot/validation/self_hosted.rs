@@ -2,6 +2,11 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::cursor::IntOrString;
+use cpcap_base::model::name::annotation_key_faults;
+use cpcap_base::model::shoot::Worker;
+use cpcap_base::release::Behavior;
+
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
 use super::formats::{DNS_LABEL, DNS_SUBDOMAIN, QUALIFIED_NAME};
@@ -9,10 +14,6 @@ use super::references::{WORKLOAD_IDENTITY, credentials_kinds, reference_kind, va
 use super::table::FieldRequirement::{Custom, Format, NotEmpty, OneOf};
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Immutable, Malformed, OutOfRange};
-use crate::base::model::cursor::IntOrString;
-use crate::base::model::name::annotation_key_faults;
-use crate::base::model::shoot::Worker;
-use crate::base::release::Behavior;
 
 const BACKUP: &[CheckRow] = &[
     row(&["provider", "credentialsRef.namespace"], NotEmpty),

@@ -2,12 +2,13 @@
 
 use std::cmp::Ordering;
 
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::quantity::Quantity;
+
 use super::field::{SeenValues, ShootField, ViolationHandle, split_path};
 use super::formats::StringFormat;
 use super::violation::ViolationKind::{Disallowed, OutOfRange, Workerless};
-use crate::base::finding::ErrorType;
-use crate::base::model::duration::Duration;
-use crate::base::model::quantity::Quantity;
 
 /// One requirement for one or more fields.
 #[derive(Clone, Copy)]

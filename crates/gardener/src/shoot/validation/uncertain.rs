@@ -3,16 +3,17 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+
 use super::context::{ShootEnvironment, ValidationContext, ValidationRequest};
 use super::extensions::{self, ConfigSection};
 use super::violation::{ValidationPhase, Violation, ViolationKind};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::gardener::field_support::{FieldSupport, UnknownField};
+use crate::field_support::{FieldSupport, UnknownField};
 
 /// A violation that an unknown field may void.
 #[derive(Debug)]
-pub(crate) struct UncertainViolation {
+pub struct UncertainViolation {
     pub warning: Violation,
     /// The name of that field.
     pub unknown_field: String,

@@ -2,6 +2,8 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::release::Behavior;
+
 use super::changes::{completed_fields_differ, is_section_changed, is_spec_changed};
 use super::context::{ShootSections, ValidationContext};
 use super::dns::validate_dns_update;
@@ -9,7 +11,6 @@ use super::networking::{validate_mask_size_update, validate_networking_update};
 use super::operations::{ETCD_KEY, OPERATION, SERVICE_ACCOUNT_KEY};
 use super::self_hosted::validate_self_hosted_update;
 use super::violation::ViolationKind::{BlockedUpdate, Immutable};
-use crate::base::release::Behavior;
 
 const AVAILABILITY: &str = "controlPlane.highAvailability";
 const FAILURE_TOLERANCE: &str = "controlPlane.highAvailability.failureTolerance.type";

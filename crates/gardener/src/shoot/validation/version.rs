@@ -1,8 +1,9 @@
 //! Version guards, for both the current Kubernetes version and the target of an upgrade.
 
+use cpcap_base::model::normalised;
+
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::{UnavailableInVersion, UpgradeBlocker};
-use crate::base::model::normalised;
 
 /// The Kubernetes version that a component is validated against.
 #[derive(Clone, Copy, Default)]

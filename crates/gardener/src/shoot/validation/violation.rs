@@ -1,12 +1,12 @@
 //! The result of a failed check.
 
-use crate::base::finding::ErrorType;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
 
 /// An error or warning about one field of a Shoot.
 #[derive(Clone, Debug)]
-pub(crate) struct Violation {
+pub struct Violation {
     pub kind: ViolationKind,
     pub phase: ValidationPhase,
     /// `None` for warnings, and for rejections that carry no field error.
@@ -27,7 +27,7 @@ pub(crate) struct Violation {
 
 /// The kind of mistake. Each is reported by one lint rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ViolationKind {
+pub enum ViolationKind {
     Missing,
     Malformed,
     MalformedName,
@@ -56,7 +56,7 @@ pub(crate) enum ViolationKind {
 
 /// The step of a request that finds a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ValidationPhase {
+pub enum ValidationPhase {
     ProviderMutation,
     Static,
     /// A warning that does not fail the request.
@@ -69,7 +69,7 @@ pub(crate) enum ValidationPhase {
 
 /// A second location that explains a violation.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct RelatedField {
+pub struct RelatedField {
     pub span: Span,
     pub in_old_shoot: bool,
     pub label: &'static str,
@@ -77,7 +77,7 @@ pub(crate) struct RelatedField {
 
 /// A mechanical edit that resolves a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Remedy {
+pub enum Remedy {
     /// Remove a field that has no effect.
     RemoveUnused,
     /// Remove a field, which may change how the cluster behaves.

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::ErrorType::TooLong;
+use cpcap_base::release::Behavior;
+use cpcap_base::yaml;
+
 use super::context::ValidationContext;
 use super::violation::ViolationKind::{Malformed, OutOfRange};
-use crate::base::finding::ErrorType::TooLong;
-use crate::base::release::Behavior;
-use crate::base::yaml;
-use crate::gardener::shoot::statics::{MAX_SYSCTL_LENGTH, MAX_SYSCTL_SEGMENT, is_sysctl};
+use crate::shoot::statics::{MAX_SYSCTL_LENGTH, MAX_SYSCTL_SEGMENT, is_sysctl};
 
 pub(super) fn validate_shared_sysctls(context: &ValidationContext<'_, '_>) {
     if context.new.is_workerless() {

@@ -2,28 +2,29 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::progress::Step;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::FileId;
-use crate::input::landscapes::assembly::revisions::assemble;
-use crate::input::landscapes::error::SourceError;
-use crate::input::landscapes::files::content::{ObjectIdentity, object_identities};
-use crate::input::landscapes::loading::failures::resolve_failures;
-use crate::input::landscapes::loading::installations::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::progress::Step;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::FileId;
+
+use crate::landscapes::assembly::revisions::assemble;
+use crate::landscapes::error::SourceError;
+use crate::landscapes::files::content::{ObjectIdentity, object_identities};
+use crate::landscapes::loading::failures::resolve_failures;
+use crate::landscapes::loading::installations::{
     RootOutput, find_separate_roots, list_object_units,
 };
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::landscapes::loading::placeholders::load_templates;
-use crate::input::landscapes::loading::roots::{DeployerRoot, find_roots};
-use crate::input::landscapes::loading::walk::DeployerWalk;
-use crate::input::landscapes::loading::withdrawn::find_withdrawn;
-use crate::input::landscapes::rendering::kustomize::{Kustomization, is_plain_list};
-use crate::input::landscapes::unit_changes::undeployed_sources::find_undeployed_sources;
-use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::naming::landscape_name;
+use crate::landscapes::loading::placeholders::load_templates;
+use crate::landscapes::loading::roots::{DeployerRoot, find_roots};
+use crate::landscapes::loading::walk::DeployerWalk;
+use crate::landscapes::loading::withdrawn::find_withdrawn;
+use crate::landscapes::rendering::kustomize::{Kustomization, is_plain_list};
+use crate::landscapes::unit_changes::undeployed_sources::find_undeployed_sources;
+use crate::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// Marks a destination among the roots. No path starts with it.
 const DESTINATION: char = '/';

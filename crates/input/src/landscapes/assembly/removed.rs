@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::LandscapeConfig;
-use crate::base::revisions::Revisions;
-use crate::input::landscapes::assembly::revisions::assemble;
-use crate::input::landscapes::files::content::ObjectIdentity;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::rendering::rendered::link_rendered_revisions;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::LandscapeConfig;
+use cpcap_base::revisions::Revisions;
+
+use crate::landscapes::assembly::revisions::assemble;
+use crate::landscapes::files::content::ObjectIdentity;
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::sources::load_landscape;
+use crate::landscapes::rendering::rendered::link_rendered_revisions;
 
 /// A landscape that the change keeps or adds.
 pub(crate) struct RemainingLandscape<'m> {

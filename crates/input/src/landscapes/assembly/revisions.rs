@@ -3,14 +3,15 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use crate::base::revisions::Revisions;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::overlaps::find_repeated;
-use crate::input::landscapes::loading::placeholders::classify_markers;
-use crate::input::landscapes::rendering::rendered::link_rendered_revisions;
-use crate::input::landscapes::unit_changes::unit_gaps::compare_units;
+use cpcap_base::revisions::Revisions;
+
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::overlaps::find_repeated;
+use crate::landscapes::loading::placeholders::classify_markers;
+use crate::landscapes::rendering::rendered::link_rendered_revisions;
+use crate::landscapes::unit_changes::unit_gaps::compare_units;
 
 /// Combines the newer and the older revision of a landscape.
 pub(crate) fn assemble(

@@ -2,23 +2,23 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::revisions::Revisions;
+use cpcap_base::yaml;
 use serde_json::Value;
 
-use crate::base::revisions::Revisions;
-use crate::base::yaml;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     MAX_NESTING, contains_gardener_objects, is_documentation, parse_documents,
     refers_to_gardener_kind,
 };
-use crate::input::landscapes::files::data_tree::DataNode;
-use crate::input::landscapes::files::hunks::{TextChange, contains_word, is_control_line};
-use crate::input::landscapes::files::key_edits::DataChange;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::archives::{Member, is_archive, list_members};
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
+use crate::landscapes::files::data_tree::DataNode;
+use crate::landscapes::files::hunks::{TextChange, contains_word, is_control_line};
+use crate::landscapes::files::key_edits::DataChange;
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::archives::{Member, is_archive, list_members};
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// The files that describe a chart. Raising its version is routine, and changes no object.
 const CHART_METADATA: [&str; 7] = [

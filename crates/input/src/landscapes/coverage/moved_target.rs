@@ -2,20 +2,20 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::coverage::{TARGET_CHANGED, TARGET_MOVED};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
 use serde_json::Value;
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::pluralize;
-use crate::base::coverage::{TARGET_CHANGED, TARGET_MOVED};
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::input::landscapes::files::content::{is_documentation, string_at};
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::scanning::inventory::ReferencedNames;
-use crate::input::repository::NewerCommits;
+use crate::landscapes::files::content::{is_documentation, string_at};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::scanning::inventory::ReferencedNames;
+use crate::repository::NewerCommits;
 
 /// Why the result of the merge may differ.
 pub(crate) enum TargetChange {

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::config::file::LandscapeConfig;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::input::landscapes::deployers::find_configured;
-use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::sources::load_landscape;
+use cpcap_base::config::file::LandscapeConfig;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+
+use crate::landscapes::deployers::find_configured;
+use crate::landscapes::files::content::is_documentation;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::sources::load_landscape;
 
 /// The landscapes of one revision, and the directory that their paths start at.
 #[derive(Clone, Copy)]

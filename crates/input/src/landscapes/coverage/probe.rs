@@ -3,15 +3,16 @@
 use std::collections::HashSet;
 use std::path::Path;
 
-use crate::analysis::probes::outcome::{ChangedFields, Outcome};
-use crate::base::config::file::LandscapeConfig;
-use crate::base::pairing::subtract;
-use crate::base::source::{FileId, Source};
-use crate::input::landscapes::files::hunks::CodeLines;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::probe_monitor::EarlyEnd;
-use crate::input::landscapes::reloader::{Reloaded, Reloader};
-use crate::input::landscapes::scanning::object_filter::ObjectFilter;
+use cpcap_analysis::probes::outcome::{ChangedFields, Outcome};
+use cpcap_base::config::file::LandscapeConfig;
+use cpcap_base::pairing::subtract;
+use cpcap_base::source::{FileId, Source};
+
+use crate::landscapes::files::hunks::CodeLines;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::probe_monitor::EarlyEnd;
+use crate::landscapes::reloader::{Reloaded, Reloader};
+use crate::landscapes::scanning::object_filter::ObjectFilter;
 
 /// A part of the repository that can be loaded on its own.
 struct ProbeUnit {

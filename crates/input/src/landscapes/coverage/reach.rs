@@ -13,28 +13,29 @@ use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::messages::{join_truncated, join_with_and, truncate_list};
-use crate::base::config::baseline::is_baseline;
-use crate::base::config::file::NAME;
-use crate::base::coverage::{UNREAD_EDIT, UNTRACED_EDIT};
-use crate::base::revisions::Revisions;
-use crate::base::source::GapEffect;
-use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
-use crate::input::landscapes::coverage::edited_inputs::{has_same_data, is_object_input};
-use crate::input::landscapes::coverage::scripts::{DeployScript, find_deploy_scripts};
-use crate::input::landscapes::coverage::templates::{
+use cpcap_analysis::messages::{join_truncated, join_with_and, truncate_list};
+use cpcap_base::config::baseline::is_baseline;
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::{UNREAD_EDIT, UNTRACED_EDIT};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::GapEffect;
+use cpcap_compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
+
+use crate::landscapes::coverage::edited_inputs::{has_same_data, is_object_input};
+use crate::landscapes::coverage::scripts::{DeployScript, find_deploy_scripts};
+use crate::landscapes::coverage::templates::{
     TEMPLATE_HELP, TemplateReferences, has_changed_code, list_unfilled_templates,
     list_unread_templates,
 };
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     find_syntax_error, has_only_kubernetes_objects, is_documentation, is_tool_settings,
 };
-use crate::input::landscapes::files::hunks::{YTT_CODE, list_names};
-use crate::input::landscapes::loading::inline_objects::has_inline_objects;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
+use crate::landscapes::files::hunks::{YTT_CODE, list_names};
+use crate::landscapes::loading::inline_objects::has_inline_objects;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 const MAX_LISTED: usize = 3;
 

@@ -2,16 +2,17 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::analysis::probes::list_data_files;
-use crate::base::config::file::NAME;
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileChange, Place, Sources};
-use crate::compare::changed_files::PolicyChange;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::repository::split_path;
-use crate::linter::suppress::{SuppressionIndex, SuppressionScope};
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_analysis::probes::list_data_files;
+use cpcap_base::config::file::NAME;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileChange, Place, Sources};
+use cpcap_compare::changed_files::PolicyChange;
+use cpcap_linter::suppress::{SuppressionIndex, SuppressionScope};
+
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::repository::split_path;
 
 /// Reports the changed configuration files other than those that were compared, since each one
 /// applies to the commands that run in its directory.

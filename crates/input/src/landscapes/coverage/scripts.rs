@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 use glob::Pattern;
 
-use crate::input::landscapes::files::content::{has_only_kubernetes_objects, is_documentation};
-use crate::input::landscapes::files::hunks::{CodeLines, list_names};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::repository::{is_manifest_name, split_path};
+use crate::landscapes::files::content::{has_only_kubernetes_objects, is_documentation};
+use crate::landscapes::files::hunks::{CodeLines, list_names};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::repository::{is_manifest_name, split_path};
 
 /// A script that can modify a manifest or chart before it is applied.
 pub(super) struct DeployScript {

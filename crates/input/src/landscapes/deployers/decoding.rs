@@ -1,12 +1,12 @@
 //! Decodes an object with the types of its API version, and lists the fields that do not fit.
 
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::yaml;
 use serde_json::Value;
 
-use crate::base::model::spelling::near_miss;
-use crate::base::yaml;
-use crate::input::landscapes::deployers::schema::{Field, FieldType, HEADER, ObjectSchema};
-use crate::input::landscapes::files::ciphertext::has_ciphertext;
-use crate::input::landscapes::files::content::string_at;
+use crate::landscapes::deployers::schema::{Field, FieldType, HEADER, ObjectSchema};
+use crate::landscapes::files::ciphertext::has_ciphertext;
+use crate::landscapes::files::content::string_at;
 
 #[derive(Clone)]
 pub(super) enum PathStep {

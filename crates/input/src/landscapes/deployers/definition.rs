@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use cpcap_base::config::file::HelmRelease;
 use serde_json::Value;
 
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::objects::ObjectReference;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::deployers::objects::ObjectReference;
+use crate::landscapes::files::content::{
     has_gardener_name, has_gardener_values, refers_to_gardener_kind,
 };
-use crate::input::repository::{is_manifest_name, join_path, split_path};
+use crate::repository::{is_manifest_name, join_path, split_path};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct DeployerKind {

@@ -1,15 +1,15 @@
 //! Turns the fields that do not decode, or that are not modeled, into the gaps of a unit.
 
+use cpcap_analysis::embedded::string_field;
+use cpcap_base::source::{Source, Span};
+use cpcap_base::yaml::{self, NodeId, Tree};
 use serde_json::{Value, json};
 
-use crate::analysis::embedded::string_field;
-use crate::base::source::{Source, Span};
-use crate::base::yaml::{self, NodeId, Tree};
-use crate::input::landscapes::deployers::decoding::{FieldProblem, PathStep, ProblemKind, decode};
-use crate::input::landscapes::deployers::schema::{FieldType, ObjectSchema};
-use crate::input::landscapes::deployers::unit::{GapScope, UnitGap};
-use crate::input::landscapes::files::content::string_at;
-use crate::input::repository::FileTree;
+use crate::landscapes::deployers::decoding::{FieldProblem, PathStep, ProblemKind, decode};
+use crate::landscapes::deployers::schema::{FieldType, ObjectSchema};
+use crate::landscapes::deployers::unit::{GapScope, UnitGap};
+use crate::landscapes::files::content::string_at;
+use crate::repository::FileTree;
 
 const USE_RENDERED: &str = "render the objects and use `cpcap check --rendered`";
 

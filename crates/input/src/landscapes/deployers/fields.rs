@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::input::landscapes::files::content::list_at;
+use crate::landscapes::files::content::list_at;
 
 /// Removes the field at a JSON pointer. An item of a list becomes null.
 pub(crate) fn remove_field(object: &mut Value, pointer: &str) {

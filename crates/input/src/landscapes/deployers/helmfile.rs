@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
-use crate::input::landscapes::deployers::fields::select_fields;
-use crate::input::landscapes::deployers::interface::Deployer;
-use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
-use crate::input::repository::split_path;
+use crate::landscapes::deployers::definition::{Definition, DeployerKind};
+use crate::landscapes::deployers::fields::select_fields;
+use crate::landscapes::deployers::interface::Deployer;
+use crate::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::repository::split_path;
 
 const RELEASE: DeployerKind =
     DeployerKind { group: None, name: "release", label: "helmfile release" };

@@ -1,18 +1,18 @@
 //! What a deployer implements, and what it can look at.
 
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::source::rendering::TextSelector;
+use cpcap_base::source::units::ApplyUnit;
 use serde_json::Value;
 
-use crate::base::config::file::ManifestSource;
-use crate::base::deployment::ApplyMode;
-use crate::base::source::rendering::TextSelector;
-use crate::base::source::units::ApplyUnit;
-use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
-use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
-use crate::input::landscapes::deployers::schema::ObjectSchema;
-use crate::input::landscapes::deployers::unit::{DeploymentUnit, SourceRevision};
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
-use crate::input::repository::{FileTree, Origin};
+use crate::landscapes::deployers::definition::{Definition, DeployerKind};
+use crate::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::landscapes::deployers::schema::ObjectSchema;
+use crate::landscapes::deployers::unit::{DeploymentUnit, SourceRevision};
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::rendering::render::{RenderJob, RenderOptions};
+use crate::repository::{FileTree, Origin};
 
 /// A tool that deploys directories and charts.
 ///

@@ -18,11 +18,11 @@ mod unit;
 
 use std::sync::Arc;
 
+use cpcap_base::config::file::ManifestSource;
 use serde_json::Value;
 
-use crate::base::config::file::ManifestSource;
-use crate::input::landscapes::files::content::{kinds_in, list_at, parse_documents, string_at};
-use crate::input::repository::{FileTree, join_path, split_path};
+use crate::landscapes::files::content::{kinds_in, list_at, parse_documents, string_at};
+use crate::repository::{FileTree, join_path, split_path};
 
 pub(crate) use argo::normalize_destination;
 pub(crate) use definition::{Definition, DeployerKind};

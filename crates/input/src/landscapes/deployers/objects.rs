@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use serde_json::Value;
 
-use crate::input::landscapes::files::content::string_at;
+use crate::landscapes::files::content::string_at;
 
 /// Names an object. An empty namespace matches any.
 #[derive(Clone, Debug, PartialEq, Eq)]

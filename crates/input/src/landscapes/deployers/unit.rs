@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::source::units::{ApplyUnit, UnitMember};
 use serde_json::Value;
 
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::source::units::{ApplyUnit, UnitMember};
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::variables::Variables;
-use crate::input::repository::FileTree;
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::variables::Variables;
+use crate::repository::FileTree;
 
 /// What one Flux Kustomization, HelmRelease or Argo CD Application deploys.
 pub(crate) struct DeploymentUnit {

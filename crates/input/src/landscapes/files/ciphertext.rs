@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
+use cpcap_base::yaml::{self, YamlDocument};
 use serde_json::Value;
-
-use crate::base::yaml::{self, YamlDocument};
 
 const PREFIX: &str = "ENC[AES256_GCM,";
 /// A template can also convert it to a number, a version or bytes.

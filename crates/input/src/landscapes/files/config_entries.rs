@@ -1,8 +1,7 @@
 //! Writes a source as an entry of the `landscapes` setting.
 
+use cpcap_base::config::file::ManifestSource;
 use serde_json::Value;
-
-use crate::base::config::file::ManifestSource;
 
 pub(crate) fn format_source(source: &ManifestSource) -> String {
     match source {

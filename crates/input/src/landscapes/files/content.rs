@@ -4,21 +4,19 @@
 //! values suggest Gardener objects, if a local chart with Gardener objects has the same name, or if
 //! a patch targets a Gardener kind.
 
+use cpcap_analysis::embedded::{extract_manifests, string_field};
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::baseline::is_baseline;
+use cpcap_base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
+use cpcap_base::source::{Source, Sources};
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml::{self, YamlDocument};
 use jsonc_parser::{JsonValue, ParseOptions};
 use serde_json::Value;
 
-use crate::analysis::embedded::{extract_manifests, string_field};
-use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::is_baseline;
-use crate::base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
-use crate::base::source::{Source, Sources};
-use crate::base::text::Substitution;
-use crate::base::yaml::{self, YamlDocument};
-use crate::input::landscapes::files::hunks::first_word;
-use crate::input::landscapes::files::mentions::{
-    Mentions, has_gardener_kind_name, is_gardener_kind,
-};
-use crate::input::repository::split_path;
+use crate::landscapes::files::hunks::first_word;
+use crate::landscapes::files::mentions::{Mentions, has_gardener_kind_name, is_gardener_kind};
+use crate::repository::split_path;
 
 /// How many levels of YAML inside strings are parsed.
 pub(crate) const MAX_NESTING: usize = 3;

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use serde_json::Value;
 
-use crate::input::landscapes::files::data_tree::{DataNode, Scalar, Shape};
+use crate::landscapes::files::data_tree::{DataNode, Scalar, Shape};
 
 /// A modification of the node with an ID.
 #[derive(Clone)]

@@ -6,12 +6,12 @@ use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::ops::Range;
 
+use cpcap_base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
 use serde_json::Value;
 
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree};
-use crate::input::landscapes::files::content::MAX_NESTING;
-use crate::input::landscapes::files::hunks::CodeLines;
-use crate::input::landscapes::files::value_lines::ValueLine;
+use crate::landscapes::files::content::MAX_NESTING;
+use crate::landscapes::files::hunks::CodeLines;
+use crate::landscapes::files::value_lines::ValueLine;
 
 #[derive(Clone)]
 pub(crate) struct DataNode {

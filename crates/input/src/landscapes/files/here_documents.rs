@@ -2,11 +2,10 @@
 
 use std::ops::Range;
 
-use crate::base::yaml;
-use crate::input::landscapes::files::content::{
-    has_only_objects, is_partial_object, parse_documents,
-};
-use crate::input::landscapes::files::hunks::first_word;
+use cpcap_base::yaml;
+
+use crate::landscapes::files::content::{has_only_objects, is_partial_object, parse_documents};
+use crate::landscapes::files::hunks::first_word;
 
 /// Returns the here-documents that hold the lines of `objects`, at their positions in the script.
 /// All other lines are blank. Returns `None` unless every object can be read that way.

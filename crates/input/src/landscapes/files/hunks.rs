@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::analysis::messages::join_truncated;
-use crate::base::line_diff::{Hunk, list_hunks};
+use cpcap_analysis::messages::join_truncated;
+use cpcap_base::line_diff::{Hunk, list_hunks};
 
 /// Starts the code of a ytt template, which YAML takes for a comment.
 pub(crate) const YTT_CODE: &str = "#@";

@@ -5,11 +5,11 @@ use std::hash::Hash;
 use std::mem::discriminant;
 use std::ops::Range;
 
+use cpcap_base::pairing::{number_repeats, pair_by_key};
 use serde_json::Value;
 
-use crate::base::pairing::{number_repeats, pair_by_key};
-use crate::input::landscapes::files::data_patches::{NodePatch, write_patched};
-use crate::input::landscapes::files::data_tree::{DataNode, Shape};
+use crate::landscapes::files::data_patches::{NodePatch, write_patched};
+use crate::landscapes::files::data_tree::{DataNode, Shape};
 
 /// The keys that identify an item of a list, best first.
 const IDENTIFYING_KEYS: [&str; 4] = ["metadata", "name", "path", "version"];

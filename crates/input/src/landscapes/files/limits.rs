@@ -1,13 +1,14 @@
 //! Finds YAML that exceeds the parser's limits. It must not reach a renderer, which may have none.
 
-use crate::base::yaml::{self, NodeId, NodeValue, ProblemKind, Tree};
-use crate::input::landscapes::files::content::MAX_NESTING;
+use cpcap_base::yaml::{self, NodeId, NodeValue, ProblemKind, Tree};
+
+use crate::landscapes::files::content::MAX_NESTING;
 
 /// No text comes near the parser's depth limit unless it is nested or indented this far.
 const SUSPICIOUS_DEPTH: usize = 40;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Limit {
+pub enum Limit {
     Aliases,
     Depth,
 }

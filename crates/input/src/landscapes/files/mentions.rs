@@ -6,9 +6,10 @@
 use std::iter::Sum;
 use std::ops::{Add, AddAssign};
 
-use crate::analysis::embedded::MANAGED_PROFILE;
-use crate::base::model::object::{GROUP, ObjectKind};
-use crate::input::landscapes::files::hunks::{CodeLines, words};
+use cpcap_analysis::embedded::MANAGED_PROFILE;
+use cpcap_base::model::object::{GROUP, ObjectKind};
+
+use crate::landscapes::files::hunks::{CodeLines, words};
 
 const GARDENER_DOMAIN: &str = "gardener.cloud";
 /// The groups in that domain that have Shoots, profiles and bindings.

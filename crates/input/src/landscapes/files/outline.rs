@@ -1,13 +1,13 @@
 //! Lists the objects in a manifest, without the bulk of their fields.
 
+use cpcap_analysis::neighbors::references::find_referenced_kind;
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::object::{GROUP, ObjectKind};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{self, NodeId, NodeValue, Tree};
 use serde_json::{Map, Value};
 
-use crate::analysis::neighbors::references::find_referenced_kind;
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::object::{GROUP, ObjectKind};
-use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeValue, Tree};
-use crate::input::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::files::content::{parse_documents, string_at};
 
 /// A document of a manifest, or an item of a list in it.
 pub(crate) struct DocumentOutline {

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::probes::outcome::ChangedFields;
 use serde_json::Value;
-
-use crate::analysis::probes::outcome::ChangedFields;
 
 /// How often each scalar occurs, by value and key.
 #[derive(Default)]

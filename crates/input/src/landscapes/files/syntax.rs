@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::base::yaml;
-use crate::linter::rules::yaml::parse_failure;
+use cpcap_base::yaml;
+use cpcap_linter::rules::yaml::parse_failure;
 
 #[derive(Clone, Debug)]
 pub(crate) struct SyntaxError {

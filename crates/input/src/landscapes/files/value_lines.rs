@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::files::content::parse_documents;
+use crate::landscapes::files::content::parse_documents;
 
 /// A line of the form `key: value`, `- value` or `KEY=value`.
 pub(crate) struct ValueLine<'l> {

@@ -6,13 +6,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::config::file::ManifestSource;
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::files::content::ObjectIdentity;
-use crate::input::landscapes::loading::globs::{expand_source, with_values_file};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::repository::{is_pattern, split_path};
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::files::content::ObjectIdentity;
+use crate::landscapes::loading::globs::{expand_source, with_values_file};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::naming::landscape_name;
+use crate::repository::{is_pattern, split_path};
 
 /// The name of a landscape that is made of unrelated directories.
 const COMBINED_NAME: &str = "garden";

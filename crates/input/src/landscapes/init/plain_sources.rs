@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::messages::join_truncated;
-use crate::base::config::file::ManifestSource;
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::files::content::object_identities;
-use crate::input::landscapes::init::grouping::ProposedLandscape;
-use crate::input::landscapes::init::proposed_directories::LandscapeDirectories;
-use crate::input::repository::{FileTree, is_within, split_path};
+use cpcap_analysis::messages::join_truncated;
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::files::content::object_identities;
+use crate::landscapes::init::grouping::ProposedLandscape;
+use crate::landscapes::init::proposed_directories::LandscapeDirectories;
+use crate::repository::{FileTree, is_within, split_path};
 
 /// Turns `directories` into landscapes, and leaves in `plain` the files that are in none of them.
 pub(super) fn take_plain_landscapes(

@@ -9,49 +9,47 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages::join_truncated;
+use cpcap_base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+use cpcap_host::{CliResult, Io};
 use ignore::gitignore::Gitignore;
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::join_truncated;
-use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::host::{CliResult, Io};
-use crate::input::landscapes::coverage::templates::{
-    list_unfilled_templates, list_unread_templates,
-};
-use crate::input::landscapes::files::config_entries::{format_source, quote_path};
-use crate::input::landscapes::files::content::{ObjectIdentity, object_identities};
-use crate::input::landscapes::init::grouping::{
+use crate::landscapes::coverage::templates::{list_unfilled_templates, list_unread_templates};
+use crate::landscapes::files::config_entries::{format_source, quote_path};
+use crate::landscapes::files::content::{ObjectIdentity, object_identities};
+use crate::landscapes::init::grouping::{
     ProposedLandscape, abbreviate_sources, group_landscapes, list_names,
 };
-use crate::input::landscapes::init::plain_sources::{
+use crate::landscapes::init::plain_sources::{
     add_plain_sources, describe_shared_profiles, plain_sources, take_plain_landscapes,
 };
-use crate::input::landscapes::init::proposed_directories::find_landscape_directories;
-use crate::input::landscapes::init::proposed_exports::{
+use crate::landscapes::init::proposed_directories::find_landscape_directories;
+use crate::landscapes::init::proposed_exports::{
     AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports,
 };
-use crate::input::landscapes::init::proposed_policy::{
+use crate::landscapes::init::proposed_policy::{
     has_production_export, has_production_shoot, is_production_shoot, propose_create_only,
 };
-use crate::input::landscapes::init::proposed_releases::{ReleaseUse, guess_release};
-use crate::input::landscapes::init::proposed_suppliers::add_supplier_sources;
-use crate::input::landscapes::loading::destinations::propose_applications;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::landscapes::loading::placeholders::{is_plain_template, load_here_documents};
-use crate::input::landscapes::loading::roots::{DeployerRoot, find_roots};
-use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::rendering::render::RenderOptions;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
-use crate::input::landscapes::scanning::values_files::ValuesFile;
-use crate::input::landscapes::scanning::values_trials::ValuesTrials;
-use crate::input::landscapes::unit_changes::undeployed_sources::list_undeployed_sources;
-use crate::input::repository::{FileTree, is_within, split_path};
+use crate::landscapes::init::proposed_releases::{ReleaseUse, guess_release};
+use crate::landscapes::init::proposed_suppliers::add_supplier_sources;
+use crate::landscapes::loading::destinations::propose_applications;
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::loading::naming::landscape_name;
+use crate::landscapes::loading::placeholders::{is_plain_template, load_here_documents};
+use crate::landscapes::loading::roots::{DeployerRoot, find_roots};
+use crate::landscapes::loading::sources::load_landscape;
+use crate::landscapes::rendering::render::RenderOptions;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::landscapes::scanning::values_files::ValuesFile;
+use crate::landscapes::scanning::values_trials::ValuesTrials;
+use crate::landscapes::unit_changes::undeployed_sources::list_undeployed_sources;
+use crate::repository::{FileTree, is_within, split_path};
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.
@@ -61,7 +59,7 @@ const UNNAMED: &str = "/";
 
 /// What `cpcap init` found.
 #[derive(Default)]
-pub(crate) struct Proposal {
+pub struct Proposal {
     /// The `landscapes` section as YAML, or the `stored` setting if nothing has to be rendered.
     pub inputs: String,
     pub missing: MissingKinds,
@@ -101,7 +99,7 @@ struct Proposer<'a> {
     deployed: LoadedSources,
 }
 
-pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> CliResult<Proposal> {
+pub fn propose_landscapes(directory: &Path, io: &Io<'_>) -> CliResult<Proposal> {
     let tree = FileTree::from_directory(directory, MAX_FILE_SIZE)?;
     let mut sources = Sources::default();
     let exclude = Gitignore::empty();
@@ -242,7 +240,7 @@ fn describe_undeployed(files: &[&String]) -> Option<String> {
 
 /// The kinds that a repository needs for a complete check, but does not have.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct MissingKinds {
+pub struct MissingKinds {
     pub profiles: bool,
     pub shoots: bool,
 }

@@ -5,11 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::files::content::{ObjectIdentity, object_identities};
-use crate::input::landscapes::init::proposed_policy::is_example_directory;
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::repository::{FileTree, is_within, list_parents, split_path};
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::files::content::{ObjectIdentity, object_identities};
+use crate::landscapes::init::proposed_policy::is_example_directory;
+use crate::landscapes::loading::naming::landscape_name;
+use crate::repository::{FileTree, is_within, list_parents, split_path};
 
 /// The directories of each landscape, by its name.
 pub(super) type LandscapeDirectories<'t> = BTreeMap<String, Vec<&'t str>>;

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use cpcap_analysis::messages::join_truncated;
+use cpcap_base::model::object::ObjectKind;
 use serde_json::Value;
 
-use crate::analysis::messages::join_truncated;
-use crate::base::model::object::ObjectKind;
-use crate::input::exports::is_export_file;
-use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::repository::{FileTree, is_manifest_name};
+use crate::exports::is_export_file;
+use crate::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::loading::naming::landscape_name;
+use crate::repository::{FileTree, is_manifest_name};
 
 /// The manual's name for any export, so it does not imply a landscape named `live`.
 const GENERIC_FILE: &str = "live.yaml";

@@ -3,14 +3,12 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use cpcap_base::model::object::ObjectKind;
 use serde_json::Value;
 
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::files::content::{
-    kinds_in, object_identities, parse_documents, string_at,
-};
-use crate::input::landscapes::init::proposed_exports::FoundExport;
-use crate::input::repository::{FileTree, is_manifest_name, list_parents, split_path};
+use crate::landscapes::files::content::{kinds_in, object_identities, parse_documents, string_at};
+use crate::landscapes::init::proposed_exports::FoundExport;
+use crate::repository::{FileTree, is_manifest_name, list_parents, split_path};
 
 /// Returns each directory of examples or tests with Shoots, unless one of those is
 /// stored or meant for production. This is a guess from names, which the user has to review.

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::config::file::ManifestSource;
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::files::content::ObjectIdentity;
-use crate::input::landscapes::scanning::charts::Chart;
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::files::content::ObjectIdentity;
+use crate::landscapes::scanning::charts::Chart;
 
 /// What Helm renders for a source without `release`.
 const DEFAULT_RELEASE: &str = "release-name";

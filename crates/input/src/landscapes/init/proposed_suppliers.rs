@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::{LandscapeConfig, ManifestSource};
-use crate::input::landscapes::init::grouping::ProposedLandscape;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::roots::find_roots;
-use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::scanning::inventory::list_referenced_names;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::{LandscapeConfig, ManifestSource};
+
+use crate::landscapes::init::grouping::ProposedLandscape;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::loading::roots::find_roots;
+use crate::landscapes::loading::sources::load_landscape;
+use crate::landscapes::scanning::inventory::list_referenced_names;
 
 /// Adds those that no landscape reads yet. Each can refer to further objects.
 pub(crate) fn add_supplier_sources(

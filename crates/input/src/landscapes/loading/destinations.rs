@@ -2,19 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::config::file::{ManifestSource, NAME};
-use crate::base::sort::StableSort as _;
-use crate::input::landscapes::deployers::{Deployer, normalize_destination};
-use crate::input::landscapes::loading::installations::{
+use cpcap_base::config::file::{ManifestSource, NAME};
+use cpcap_base::sort::StableSort as _;
+
+use crate::landscapes::deployers::{Deployer, normalize_destination};
+use crate::landscapes::loading::installations::{
     RootOutput, find_separate_roots, list_object_units,
 };
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::landscapes::loading::roots::{DeployerRoot, find_roots};
-use crate::input::landscapes::loading::walk::{DeployerWalk, WalkResult};
-use crate::input::landscapes::loading::withdrawn::find_withdrawn;
-use crate::input::repository::{is_within, split_path};
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::naming::landscape_name;
+use crate::landscapes::loading::roots::{DeployerRoot, find_roots};
+use crate::landscapes::loading::walk::{DeployerWalk, WalkResult};
+use crate::landscapes::loading::withdrawn::find_withdrawn;
+use crate::repository::{is_within, split_path};
 
 /// Loads what the Applications in `path` deploy to `selected`, or else to their only destination.
 pub(crate) fn load_applications(

@@ -2,13 +2,14 @@
 
 use std::collections::HashSet;
 
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::input::landscapes::error::{FailureCauses, RenderError, SourceError, SourceFailure};
-use crate::input::landscapes::loading::kustomization_errors::report_kustomization_line;
-use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
-use crate::input::landscapes::loading::patch_errors::report_patch_line;
-use crate::input::landscapes::loading::template_errors::report_template_line;
-use crate::linter::lint::explain_render_failure;
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_linter::lint::explain_render_failure;
+
+use crate::landscapes::error::{FailureCauses, RenderError, SourceError, SourceFailure};
+use crate::landscapes::loading::kustomization_errors::report_kustomization_line;
+use crate::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+use crate::landscapes::loading::patch_errors::report_patch_line;
+use crate::landscapes::loading::template_errors::report_template_line;
 
 /// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
 /// `is_new` is whether the base lacks the definition of `landscape`.
@@ -82,7 +83,7 @@ pub(crate) fn resolve_failures(
     Ok(())
 }
 
-pub(in crate::input::landscapes) fn describe_fatal(
+pub(in crate::landscapes) fn describe_fatal(
     loader: &ManifestLoader<'_>,
     failure: SourceFailure,
     landscape: Option<&str>,

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_base::config::file::{HelmRelease, ManifestSource};
 use glob::{MatchOptions, Pattern};
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::config::file::{HelmRelease, ManifestSource};
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::is_component;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::repository::{
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::is_component;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::repository::{
     FileTree, is_manifest_name, is_pattern, join_path, list_parents, split_path,
 };
 

@@ -2,21 +2,21 @@
 
 use std::ops::Range;
 
+use cpcap_analysis::embedded::is_seed_resource;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::yaml::{self, YamlDocument};
 use memchr::memmem;
 
-use crate::analysis::embedded::is_seed_resource;
-use crate::base::model::object::GROUP;
-use crate::base::yaml::{self, YamlDocument};
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     has_nested_object, is_documentation, names_gardener_kind, top_level_value,
 };
-use crate::input::landscapes::files::here_documents::extract_here_documents;
-use crate::input::landscapes::files::hunks::{CodeLines, indentation, words};
-use crate::input::landscapes::files::inline_files::{InlineFiles, InlineForm};
-use crate::input::landscapes::files::mentions::is_gardener_kind;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, is_manifest_name, is_within};
+use crate::landscapes::files::here_documents::extract_here_documents;
+use crate::landscapes::files::hunks::{CodeLines, indentation, words};
+use crate::landscapes::files::inline_files::{InlineFiles, InlineForm};
+use crate::landscapes::files::mentions::is_gardener_kind;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, is_manifest_name, is_within};
 
 const OBJECT_KEYS: [&str; 5] = ["apiVersion:", "kind:", "metadata:", "spec:", "status:"];
 

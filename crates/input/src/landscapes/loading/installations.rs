@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::source::units::UnitId;
-use crate::input::landscapes::loading::loaded::{LoadedSources, LoadedUnit};
+use cpcap_base::source::units::UnitId;
+
+use crate::landscapes::loading::loaded::{LoadedSources, LoadedUnit};
 
 /// What a root deploys to one cluster, in one revision.
 pub(crate) struct RootOutput {

@@ -1,8 +1,8 @@
 //! Decides what becomes of a unit whose deployer's object is invalid, or cannot be deployed.
 
-use crate::input::landscapes::deployers::{Definition, DeploymentUnit, GapScope, UnitGap};
-use crate::input::landscapes::error::{RenderError, SourceFailure};
-use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::deployers::{Definition, DeploymentUnit, GapScope, UnitGap};
+use crate::landscapes::error::{RenderError, SourceFailure};
+use crate::landscapes::loading::loader::ManifestLoader;
 
 /// Keeps a unit from being rendered if the change edits the file of its invalid object, because the
 /// cluster would never get that output.

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::archives::is_archive;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::FileTree;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::archives::is_archive;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::FileTree;
 
 /// The kind and the name of an object. An empty name stands for any.
 pub(crate) type WantedObject = (ObjectKind, String);
 
 /// The default admits no listed chart or kustomization.
 #[derive(Clone, Default)]
-pub(crate) struct JobFilter {
+pub struct JobFilter {
     /// Admits the jobs that read one of these real paths.
     pub paths: BTreeSet<String>,
     /// Admits the jobs that may make one of these objects.

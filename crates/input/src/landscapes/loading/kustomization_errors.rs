@@ -1,13 +1,14 @@
 //! Finds the unknown key or the missing file because of which a kustomization cannot be built.
 
-use crate::analysis::landscape::kustomize::{find_directory, join_paths};
-use crate::base::finding::Finding;
-use crate::base::model::spelling::near_miss;
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{Place, Sources};
-use crate::base::yaml::{NodeId, NodeValue, Tree};
-use crate::host::process::ProcessError;
-use crate::input::landscapes::error::RenderError;
+use cpcap_analysis::landscape::kustomize::{find_directory, join_paths};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{Place, Sources};
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+use cpcap_host::process::ProcessError;
+
+use crate::landscapes::error::RenderError;
 
 /// The keys that are suggested for an unknown one.
 const COMMON_KEYS: [&str; 11] = [

@@ -3,13 +3,13 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::units::{ApplyUnit, UnitId};
 use serde_json::Value;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::source::units::{ApplyUnit, UnitId};
-use crate::input::landscapes::deployers::UnitGap;
-use crate::input::landscapes::loading::overlaps::ReleaseOutput;
-use crate::input::landscapes::rendering::render::ReleaseId;
+use crate::landscapes::deployers::UnitGap;
+use crate::landscapes::loading::overlaps::ReleaseOutput;
+use crate::landscapes::rendering::render::ReleaseId;
 
 /// The manifests of one or more sources in one revision.
 #[derive(Default)]

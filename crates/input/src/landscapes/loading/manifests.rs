@@ -4,18 +4,19 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::deployment::ApplyMode;
-use crate::base::source::units::LandscapeUnits;
-use crate::base::source::{FileId, InputGap, Sources};
-use crate::compare::changed_files::{Definitions, RepeatedManifest};
-use crate::input::inputs;
-use crate::input::repository::is_within;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::source::units::LandscapeUnits;
+use cpcap_base::source::{FileId, InputGap, Sources};
+use cpcap_compare::changed_files::{Definitions, RepeatedManifest};
+
+use crate::inputs;
+use crate::repository::is_within;
 
 /// The manifests of one landscape. A file that did not change has the same ID in both revisions.
 #[derive(Clone, Default)]
-pub(crate) struct LandscapeManifests {
+pub struct LandscapeManifests {
     /// `None` if no landscapes are configured.
     pub name: Option<String>,
     pub old: Vec<InputFile>,
@@ -32,11 +33,11 @@ pub(crate) struct LandscapeManifests {
 }
 
 impl LandscapeManifests {
-    pub(crate) fn name(&self) -> Option<&str> {
+    pub fn name(&self) -> Option<&str> {
         self.name.as_deref()
     }
 
-    pub(crate) fn definitions(&self) -> Definitions {
+    pub fn definitions(&self) -> Definitions {
         Definitions {
             old: self.old.clone(),
             new: self.new.clone(),
@@ -46,11 +47,7 @@ impl LandscapeManifests {
     }
 
     /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
-    pub(crate) fn additional_context(
-        &self,
-        context: &[InputFile],
-        sources: &Sources,
-    ) -> Vec<InputFile> {
+    pub fn additional_context(&self, context: &[InputFile], sources: &Sources) -> Vec<InputFile> {
         if context.is_empty() {
             return Vec::new();
         }
@@ -71,7 +68,7 @@ impl LandscapeManifests {
     }
 
     /// Returns the manifests that are located in the absolute `path` or rendered from a file in it.
-    pub(crate) fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
+    pub fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
         let path = inputs::absolute_name(path);
         let is_inside =
             |file: &FileId| is_within(sources.get(*file).path(), path.trim_end_matches('/'));

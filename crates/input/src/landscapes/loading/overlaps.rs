@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::source::FileId;
-use crate::compare::changed_files::RepeatedManifest;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::render::ReleaseId;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::FileId;
+use cpcap_compare::changed_files::RepeatedManifest;
+
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::render::ReleaseId;
 
 /// The manifests that a Helm release renders.
 #[derive(Clone)]

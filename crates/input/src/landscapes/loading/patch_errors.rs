@@ -1,14 +1,15 @@
 //! Finds the patch that an error of Kustomize is about. The error quotes a part of it, but names no file.
 
-use crate::analysis::embedded::string_field;
-use crate::analysis::probes::texts::{DataText, ParsedData, parse_data};
-use crate::base::finding::Finding;
-use crate::base::model::spelling::near_miss;
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{Place, Sources};
-use crate::base::yaml::NodeId;
-use crate::host::process::ProcessError;
-use crate::input::landscapes::error::RenderError;
+use cpcap_analysis::embedded::string_field;
+use cpcap_analysis::probes::texts::{DataText, ParsedData, parse_data};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::spelling::near_miss;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{Place, Sources};
+use cpcap_base::yaml::NodeId;
+use cpcap_host::process::ProcessError;
+
+use crate::landscapes::error::RenderError;
 
 const OPERATIONS: [&str; 6] = ["add", "remove", "replace", "move", "copy", "test"];
 /// The fields by which a merge patch selects its object.

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::input::landscapes::error::SourceFailure;
-use crate::input::repository::{is_within, list_parents};
+use crate::landscapes::error::SourceFailure;
+use crate::repository::{is_within, list_parents};
 
 /// The default selects the whole repository. All paths are from its root.
 #[derive(Clone, Default)]

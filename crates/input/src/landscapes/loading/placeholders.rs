@@ -4,22 +4,23 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::is_baseline;
-use crate::base::config::file::NAME;
-use crate::base::model::object::GROUP;
-use crate::base::text::Substitution;
-use crate::base::yaml;
-use crate::input::landscapes::files::content::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::baseline::is_baseline;
+use cpcap_base::config::file::NAME;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml;
+
+use crate::landscapes::files::content::{
     has_only_objects, is_documentation, names_gardener_kind, read_documents,
 };
-use crate::input::landscapes::files::here_documents::extract_here_documents;
-use crate::input::landscapes::files::hunks::{CodeLines, names_file};
-use crate::input::landscapes::files::inline_files::InlineForm;
-use crate::input::landscapes::loading::inline_objects::{find_object_lines, list_inline_files};
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::scanning::inventory::is_text_template;
-use crate::input::repository::{FileTree, split_path};
+use crate::landscapes::files::here_documents::extract_here_documents;
+use crate::landscapes::files::hunks::{CodeLines, names_file};
+use crate::landscapes::files::inline_files::InlineForm;
+use crate::landscapes::loading::inline_objects::{find_object_lines, list_inline_files};
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::scanning::inventory::is_text_template;
+use crate::repository::{FileTree, split_path};
 
 /// Records that a deployer sends `manifests` as they are, except for the variables that it may
 /// take from outside the repository.

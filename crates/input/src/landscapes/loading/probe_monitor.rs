@@ -3,10 +3,11 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::base::source::FileId;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::object_filter::ObjectFilter;
-use crate::input::repository::FileTree;
+use cpcap_base::source::FileId;
+
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::object_filter::ObjectFilter;
+use crate::repository::FileTree;
 
 /// The limit for the runs of a renderer in all probes of one check.
 pub(crate) const MAX_RENDERS: usize = 200;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::input::landscapes::deployers::{ARGO_CD, Definition, Deployer};
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, split_path};
+use crate::landscapes::deployers::{ARGO_CD, Definition, Deployer};
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, split_path};
 
 /// Where a deployer starts.
 pub(crate) struct DeployerRoot {

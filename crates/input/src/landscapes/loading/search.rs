@@ -1,8 +1,8 @@
 //! How the manifests were loaded, and where to look for files that were left out.
 
-use crate::input::inputs;
-use crate::input::repository::{FileTree, is_within};
-use crate::input::settings::relative_path;
+use crate::inputs;
+use crate::repository::{FileTree, is_within};
+use crate::settings::relative_path;
 
 /// How the manifests were loaded.
 #[derive(Clone, Copy, PartialEq, Eq)]

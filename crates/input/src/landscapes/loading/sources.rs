@@ -2,24 +2,23 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
-use crate::base::sort::StableSort as _;
-use crate::input::landscapes::deployers::find_configured;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::loading::destinations::load_applications;
-use crate::input::landscapes::loading::globs::expand_source;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
-use crate::input::landscapes::loading::overlaps::merge_source;
-use crate::input::landscapes::loading::placeholders::{
-    fill_placeholders, load_templates, mark_deployed,
-};
-use crate::input::landscapes::loading::walk::DeployerWalk;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::resolve_path;
-use crate::input::landscapes::rendering::variables::Variables;
-use crate::input::landscapes::scanning::mirrors::is_redundant;
-use crate::input::repository::join_path;
+use cpcap_base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
+use cpcap_base::sort::StableSort as _;
+
+use crate::landscapes::deployers::find_configured;
+use crate::landscapes::error::RenderError;
+use crate::landscapes::loading::destinations::load_applications;
+use crate::landscapes::loading::globs::expand_source;
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::landscapes::loading::overlaps::merge_source;
+use crate::landscapes::loading::placeholders::{fill_placeholders, load_templates, mark_deployed};
+use crate::landscapes::loading::walk::DeployerWalk;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::resolve_path;
+use crate::landscapes::rendering::variables::Variables;
+use crate::landscapes::scanning::mirrors::is_redundant;
+use crate::repository::join_path;
 
 /// Loads one revision of a configured landscape, and records the sources that fail. `directory`
 /// contains the configuration file. `is_adoption` is set for a base without landscapes.

@@ -1,12 +1,13 @@
 //! Finds the line of a template that an error of Helm names.
 
-use crate::base::finding::Finding;
-use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileId, Place, Sources, Span};
-use crate::host::process::ProcessError;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
-use crate::input::repository::split_path;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::source::{FileId, Place, Sources, Span};
+use cpcap_host::process::ProcessError;
+
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::repository::split_path;
 
 /// Returns a finding at the last position in the error, which is that of the innermost template.
 pub(super) fn report_template_line(

@@ -2,23 +2,23 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::FileId;
 use serde_json::json;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::source::FileId;
-use crate::input::landscapes::deployers::{
+use crate::landscapes::deployers::{
     Definition, DeploymentUnit, GapScope, PartContent, SourceRevision, UndeployedFile, UnitGap,
     UnitPart, UnitPolicy,
 };
-use crate::input::landscapes::error::{RenderError, SourceFailure};
-use crate::input::landscapes::files::content::{contains_gardener_objects, parse_documents};
-use crate::input::landscapes::loading::invalid_units::{reject_mistakes, stop_invalid_unit};
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::placeholders::mark_deployed;
-use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
-use crate::input::landscapes::rendering::secrets::read_secret_files;
-use crate::input::landscapes::rendering::variables::Variables;
+use crate::landscapes::error::{RenderError, SourceFailure};
+use crate::landscapes::files::content::{contains_gardener_objects, parse_documents};
+use crate::landscapes::loading::invalid_units::{reject_mistakes, stop_invalid_unit};
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::placeholders::mark_deployed;
+use crate::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::landscapes::rendering::secrets::read_secret_files;
+use crate::landscapes::rendering::variables::Variables;
 
 #[derive(Default)]
 pub(crate) struct UnitOutput {

@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use crate::input::landscapes::deployers::{Definition, parse_with_implied_objects};
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::roots::list_target_inputs;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::FileTree;
+use crate::landscapes::deployers::{Definition, parse_with_implied_objects};
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::roots::list_target_inputs;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::FileTree;
 
 /// A definition, and one that it deploys.
 struct Nesting<'i> {

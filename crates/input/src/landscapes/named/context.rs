@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::messages::suggestion::suggest_landscapes;
+use cpcap_base::source::FileId;
+use cpcap_host::CliResult;
+
 use super::needs::{Need, Needs};
 use super::{NamedLoader, NamedPart, Outline};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::suggestion::suggest_landscapes;
-use crate::base::source::FileId;
-use crate::host::CliResult;
-use crate::input::landscapes::files::content::object_identities;
-use crate::input::landscapes::loading::job_filter::WantedObject;
+use crate::landscapes::files::content::object_identities;
+use crate::landscapes::loading::job_filter::WantedObject;
 
 impl NamedLoader<'_> {
     /// A profile that is rendered from the context takes the place of the one that a manifest gets

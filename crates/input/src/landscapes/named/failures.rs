@@ -1,11 +1,12 @@
 //! Decides whether a source that does not render stops the command, or is only left out.
 
+use cpcap_base::coverage::UNRENDERED;
+use cpcap_base::source::FileId;
+use cpcap_host::{CliError, CliResult};
+
 use super::NamedLoader;
 use super::needs::{Need, Needs};
-use crate::base::coverage::UNRENDERED;
-use crate::base::source::FileId;
-use crate::host::{CliError, CliResult};
-use crate::input::landscapes::workspace::parts::{LandscapePart, PartFailure};
+use crate::landscapes::workspace::parts::{LandscapePart, PartFailure};
 
 impl NamedLoader<'_> {
     /// Fails if a renderer rejects a named input. A source that is unavailable, or only context, is left out.

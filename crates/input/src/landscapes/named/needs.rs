@@ -3,18 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 
+use cpcap_analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
+use cpcap_analysis::landscape::{InputFile, Landscape, OtherKind, ParsedFile, parse_files};
+use cpcap_base::source::FileId;
+use cpcap_base::yaml::TemplateEngine;
+
 use super::{NamedFiles, PathRole};
-use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
-use crate::analysis::landscape::{InputFile, Landscape, OtherKind, ParsedFile, parse_files};
-use crate::base::source::FileId;
-use crate::base::yaml::TemplateEngine;
-use crate::input::exports::{ExportOrigin, ExportSample};
-use crate::input::landscapes::CHART_FILE;
-use crate::input::landscapes::files::content::object_identities;
-use crate::input::landscapes::loading::job_filter::WantedObject;
-use crate::input::landscapes::rendering::kustomize::is_plain_list;
-use crate::input::landscapes::selection::references::KnownProfiles;
-use crate::input::reader::InputReader;
+use crate::exports::{ExportOrigin, ExportSample};
+use crate::landscapes::CHART_FILE;
+use crate::landscapes::files::content::object_identities;
+use crate::landscapes::loading::job_filter::WantedObject;
+use crate::landscapes::rendering::kustomize::is_plain_list;
+use crate::landscapes::selection::references::KnownProfiles;
+use crate::reader::InputReader;
 
 /// The part of an export that is searched for profiles. kubectl lists them before the Shoots.
 const MAX_EXPORT_SIZE: u64 = 8 << 20;

@@ -7,24 +7,25 @@ use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::base::config::file::LandscapeConfig;
-use crate::base::model::object::GROUP;
-use crate::base::source::{Source, Sources};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::loading::loader::cache::snapshot::LoaderSnapshot;
-use crate::input::landscapes::reloader::{RandomOutput, Reloaded, Reloader};
-use crate::input::landscapes::rendering::queries::{RenderAnswers, RenderQueries};
-use crate::input::landscapes::scanning::inventory::{Scanner, SourceInventory};
-use crate::input::landscapes::scanning::object_filter::ObjectFilter;
-use crate::input::landscapes::workspace::{Workspace, open_work_tree};
-use crate::input::reader::InputReader;
-use crate::input::repository::FileTree;
+use cpcap_base::config::file::LandscapeConfig;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::source::{Source, Sources};
+use cpcap_host::{CliError, CliResult, Io};
 
-pub(crate) use unrendered_users::UnrenderedUser;
+use crate::landscapes::deployers::Definition;
+use crate::landscapes::loading::loader::cache::snapshot::LoaderSnapshot;
+use crate::landscapes::reloader::{RandomOutput, Reloaded, Reloader};
+use crate::landscapes::rendering::queries::{RenderAnswers, RenderQueries};
+use crate::landscapes::scanning::inventory::{Scanner, SourceInventory};
+use crate::landscapes::scanning::object_filter::ObjectFilter;
+use crate::landscapes::workspace::{Workspace, open_work_tree};
+use crate::reader::InputReader;
+use crate::repository::FileTree;
+
+pub use unrendered_users::UnrenderedUser;
 
 /// The manifests of a landscape.
-pub(crate) struct RenderedLandscape {
+pub struct RenderedLandscape {
     /// The manifests by [`Source::path`]. If several have the same path, the keys of all but the last
     /// have a suffix.
     pub manifests: BTreeMap<String, Source>,
@@ -33,12 +34,12 @@ pub(crate) struct RenderedLandscape {
 
 impl RenderedLandscape {
     /// Returns the text of a manifest, which is empty if there is none at `key`.
-    pub(crate) fn text(&self, key: &str) -> &str {
+    pub fn text(&self, key: &str) -> &str {
         self.manifests.get(key).map_or("", Source::text)
     }
 
     /// Returns the key of a manifest that was loaded from the same files.
-    pub(crate) fn find_key(&self, manifest: &Source) -> String {
+    pub fn find_key(&self, manifest: &Source) -> String {
         let path = manifest.path();
         self.manifests
             .range(path.to_owned()..)
@@ -50,7 +51,7 @@ impl RenderedLandscape {
 
     /// Returns the key of an embedded manifest whose wrapper has another name than in `key`, as a
     /// Secret that is named after its contents has after each edit.
-    pub(crate) fn find_renamed(&self, key: &str) -> Option<&str> {
+    pub fn find_renamed(&self, key: &str) -> Option<&str> {
         if self.manifests.contains_key(key) {
             return None;
         }
@@ -62,7 +63,7 @@ impl RenderedLandscape {
     }
 
     /// Gives each manifest with a renamed wrapper the key that it has in `before`.
-    pub(crate) fn restore_keys(&mut self, before: &Self) {
+    pub fn restore_keys(&mut self, before: &Self) {
         for key in before.manifests.keys() {
             if let Some(renamed) = self.find_renamed(key).map(str::to_owned)
                 && !before.manifests.contains_key(&renamed)
@@ -89,7 +90,7 @@ fn split_at_wrappers(key: &str) -> Option<(&str, &str)> {
 
 /// Everything in the repository that may read the files of an edit.
 #[derive(Default)]
-pub(crate) struct FileUsers {
+pub struct FileUsers {
     /// The landscapes before the edit, each with its name.
     pub landscapes: Vec<(Option<String>, RenderedLandscape)>,
     /// The users whose output is unknown, by the real paths that they read.
@@ -100,7 +101,7 @@ pub(crate) struct FileUsers {
 
 impl FileUsers {
     /// Whether two revisions of a manifest differ only in what a deployer renders other manifests with.
-    pub(crate) fn differs_only_in_inputs(&self, old: &str, new: &str) -> bool {
+    pub fn differs_only_in_inputs(&self, old: &str, new: &str) -> bool {
         match (old, new) {
             ("", only) | (only, "") if self.filter.is_generated_input(only) => true,
             _ => self.filter.read(old) == self.filter.read(new),
@@ -108,7 +109,7 @@ impl FileUsers {
     }
 
     /// Returns a cluster outside of the landscapes that gets other objects after an edit.
-    pub(crate) fn find_changed_destination<'l>(
+    pub fn find_changed_destination<'l>(
         &self,
         before: &'l RenderedLandscape,
         after: &RenderedLandscape,
@@ -146,7 +147,7 @@ impl FileUsers {
     }
 }
 
-pub(crate) struct LandscapePreview<'a> {
+pub struct LandscapePreview<'a> {
     reader: &'a InputReader<'a>,
     snapshot: Arc<LoaderSnapshot>,
     answers: Arc<RenderAnswers>,
@@ -158,11 +159,7 @@ pub(crate) struct LandscapePreview<'a> {
 
 impl<'a> LandscapePreview<'a> {
     /// Opens the repository that `manifest` was read or rendered from.
-    pub(crate) fn new(
-        reader: &'a InputReader<'a>,
-        manifest: &Source,
-        io: &Io<'_>,
-    ) -> CliResult<Self> {
+    pub fn new(reader: &'a InputReader<'a>, manifest: &Source, io: &Io<'_>) -> CliResult<Self> {
         let cwd = io.cwd.as_path();
         let config = if reader.landscapes().is_empty() { None } else { reader.config() };
         let home = reader.find_start(cwd);
@@ -186,7 +183,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Returns the names of all landscapes, whichever the command line selects.
-    pub(crate) fn names(&self) -> CliResult<Vec<Option<String>>> {
+    pub fn names(&self) -> CliResult<Vec<Option<String>>> {
         if let configs @ [_, ..] = self.reader.landscapes() {
             return Ok(configs.iter().map(|config| Some(config.name.clone())).collect());
         }
@@ -196,7 +193,7 @@ impl<'a> LandscapePreview<'a> {
 
     /// Finds the users of `files`, which must include all that later previews edit. `loaded` has the
     /// manifests and the exports of the command. Renders only if the command does.
-    pub(crate) fn find_users(&mut self, files: &[&Source], loaded: &[&Source]) -> CliResult<()> {
+    pub fn find_users(&mut self, files: &[&Source], loaded: &[&Source]) -> CliResult<()> {
         let inventory = self.scan();
         // With deployers, the output of one job can define another.
         if inventory.deployers.is_empty() {
@@ -210,7 +207,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Returns the result of [`Self::find_users`], or else the landscapes that can be rendered.
-    pub(crate) fn users(&self) -> &FileUsers {
+    pub fn users(&self) -> &FileUsers {
         self.users.get_or_init(|| self.render_users(&self.scan()).unwrap_or_default())
     }
 
@@ -254,7 +251,7 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Loads a landscape in which the `edited` files have new contents.
-    pub(crate) fn render<'s>(
+    pub fn render<'s>(
         &self,
         name: Option<&str>,
         edited: impl Iterator<Item = (&'s Source, &'s str)>,
@@ -268,7 +265,7 @@ impl<'a> LandscapePreview<'a> {
         error.map_or(Ok(landscape), |error| Err(CliError::operation(error)))
     }
 
-    pub(crate) fn find_random_output(&self, name: Option<&str>) -> Arc<RandomOutput> {
+    pub fn find_random_output(&self, name: Option<&str>) -> Arc<RandomOutput> {
         let compare_renders = || {
             let first = self.load(name, Vec::new()).loaded;
             Arc::new(self.reloader.borrow_mut().find_random_output(self.find_config(name), &first))
@@ -303,17 +300,17 @@ impl<'a> LandscapePreview<'a> {
     }
 
     /// Whether `file` is located in the repository.
-    pub(crate) fn contains(&self, file: &Source) -> bool {
+    pub fn contains(&self, file: &Source) -> bool {
         self.real_path(file).is_some()
     }
 
     /// Whether a landscape reads `file`, directly or through a symbolic link.
-    pub(crate) fn is_input(&self, landscape: &RenderedLandscape, file: &Source) -> bool {
+    pub fn is_input(&self, landscape: &RenderedLandscape, file: &Source) -> bool {
         self.real_path(file).is_some_and(|path| landscape.loaded.paths.contains(&path))
     }
 
     /// Returns a user of `file` on which the effect of an edit is unknown.
-    pub(crate) fn find_unrendered_user(&self, file: &Source) -> Option<&UnrenderedUser> {
+    pub fn find_unrendered_user(&self, file: &Source) -> Option<&UnrenderedUser> {
         self.users.get()?.unrendered.get(&self.real_path(file)?)
     }
 }

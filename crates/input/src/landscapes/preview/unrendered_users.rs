@@ -4,30 +4,28 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt;
 use std::path::Path;
 
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{Source, Sources};
 use serde_json::Value;
 
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{Source, Sources};
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::content::{
-    ObjectIdentity, object_identities, parse_documents,
-};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::roots::list_target_inputs;
-use crate::input::landscapes::preview::{FileUsers, LandscapePreview};
-use crate::input::landscapes::reloader::Reloaded;
-use crate::input::landscapes::rendering::helm::ChartFiles;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
-use crate::input::landscapes::scanning::values_files::ValuesFile;
-use crate::input::repository::{FileTree, is_hidden, is_within, join_path, split_path};
+use crate::landscapes::deployers::Definition;
+use crate::landscapes::files::content::{ObjectIdentity, object_identities, parse_documents};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::loading::roots::list_target_inputs;
+use crate::landscapes::preview::{FileUsers, LandscapePreview};
+use crate::landscapes::reloader::Reloaded;
+use crate::landscapes::rendering::helm::ChartFiles;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::landscapes::scanning::values_files::ValuesFile;
+use crate::repository::{FileTree, is_hidden, is_within, join_path, split_path};
 
 /// Something that reads a file, and whose output is unknown.
 #[derive(Clone)]
-pub(crate) enum UnrenderedUser {
+pub enum UnrenderedUser {
     /// The name of a kustomization, chart, values file, deployer file or link.
     File(String),
     /// The error of a landscape.

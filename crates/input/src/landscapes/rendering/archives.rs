@@ -6,7 +6,7 @@ use flate2::Compression;
 use flate2::read::MultiGzDecoder;
 use flate2::write::GzEncoder;
 
-use crate::input::repository::{FileTree, join_path};
+use crate::repository::{FileTree, join_path};
 
 pub(crate) const ARCHIVE_EXTENSION: &str = ".tgz";
 /// Limits the archives inside archives.

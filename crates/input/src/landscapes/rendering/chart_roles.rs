@@ -2,9 +2,9 @@
 
 use super::archives::ARCHIVE_EXTENSION;
 use super::requirements::CHART_FILE;
-use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
-use crate::input::landscapes::rendering::values_schema::SCHEMA_FILE;
-use crate::input::repository::{is_within, split_path};
+use crate::landscapes::rendering::helmignore::IGNORE_FILE;
+use crate::landscapes::rendering::values_schema::SCHEMA_FILE;
+use crate::repository::{is_within, split_path};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ChartRole {

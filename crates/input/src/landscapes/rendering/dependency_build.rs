@@ -5,16 +5,16 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Mutex;
 use std::{fs, io, mem, slice};
 
+use cpcap_base::threads::lock;
+use cpcap_host::process::ProcessError;
 use serde_json::{Value, json};
 
 use super::render_input::RenderInput;
 use super::requirements::{CHART_FILE, DEPENDENCY_FILES, Dependency, LOCAL_SCHEME};
 use super::resolve_path;
 use super::sandbox::{Sandbox, SandboxOptions};
-use crate::base::threads::lock;
-use crate::host::process::ProcessError;
-use crate::input::landscapes::error::RenderError;
-use crate::input::repository::{is_within, split_path};
+use crate::landscapes::error::RenderError;
+use crate::repository::{is_within, split_path};
 
 const BUILD_COMMAND: &str = "helm dependency build";
 /// Unlike `*`, this range includes pre-releases.

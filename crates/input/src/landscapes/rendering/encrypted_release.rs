@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::host::process::ProcessError;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::ciphertext::{EncryptedValues, StandIns, ValueType, digest};
-use crate::input::landscapes::files::content::contains_gardener_objects;
-use crate::input::landscapes::rendering::comparisons::MARKER;
-use crate::input::landscapes::rendering::varying_objects::TrialOutputs;
+use cpcap_host::process::ProcessError;
+
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::ciphertext::{EncryptedValues, StandIns, ValueType, digest};
+use crate::landscapes::files::content::contains_gardener_objects;
+use crate::landscapes::rendering::comparisons::MARKER;
+use crate::landscapes::rendering::varying_objects::TrialOutputs;
 
 /// Runs Helm with other texts for the values files. The flag says whether it enforces the schema.
 type RunHelm<'r> = &'r dyn Fn(BTreeMap<String, String>, bool) -> Result<String, RenderError>;

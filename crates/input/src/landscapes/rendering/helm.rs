@@ -3,19 +3,20 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use crate::base::model::version::Version;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{is_documentation, string_at};
-use crate::input::landscapes::files::hunks::contains_word;
-use crate::input::landscapes::rendering::archives::is_archive;
-use crate::input::landscapes::rendering::dependency_build::{BuildEntry, DependencyBuild};
-use crate::input::landscapes::rendering::helmignore::{HelmIgnore, IGNORE_FILE};
-use crate::input::landscapes::rendering::render_input::RenderInput;
-use crate::input::landscapes::rendering::requirements::{
+use cpcap_base::model::version::Version;
+
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{is_documentation, string_at};
+use crate::landscapes::files::hunks::contains_word;
+use crate::landscapes::rendering::archives::is_archive;
+use crate::landscapes::rendering::dependency_build::{BuildEntry, DependencyBuild};
+use crate::landscapes::rendering::helmignore::{HelmIgnore, IGNORE_FILE};
+use crate::landscapes::rendering::render_input::RenderInput;
+use crate::landscapes::rendering::requirements::{
     CHART_FILE, Dependency, Requirements, is_in_range, read_metadata, verify_archive_name,
 };
-use crate::input::landscapes::rendering::resolve_path;
-use crate::input::repository::{FileTree, join_path, split_path};
+use crate::landscapes::rendering::resolve_path;
+use crate::repository::{FileTree, join_path, split_path};
 
 const MAX_LOCAL_DEPENDENCIES: usize = 256;
 

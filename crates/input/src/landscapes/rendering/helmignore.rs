@@ -2,7 +2,7 @@
 
 use glob::{MatchOptions, Pattern};
 
-use crate::input::repository::{list_parents, split_path};
+use crate::repository::{list_parents, split_path};
 
 pub(super) const IGNORE_FILE: &str = ".helmignore";
 

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_base::source::Source;
+use cpcap_base::yaml::{self, NodeId, NodeValue, Tree};
 use serde_json::Value;
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::source::Source;
-use crate::base::yaml::{self, NodeId, NodeValue, Tree};
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{list_at, parse_documents};
-use crate::input::repository::{FileTree, is_within, join_path, split_path};
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{list_at, parse_documents};
+use crate::repository::{FileTree, is_within, join_path, split_path};
 
 /// How Kustomize uses a referenced file.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -97,7 +97,7 @@ pub(crate) fn is_plain_list(kustomization: &str) -> bool {
 }
 
 /// Whether the kustomization at the root of a tree refers to a file outside it.
-pub(crate) fn is_overlay(tree: &FileTree) -> bool {
+pub fn is_overlay(tree: &FileTree) -> bool {
     Kustomization::find(tree, "").is_some_and(|file| {
         let problems = Kustomization::scan(tree, &file, &BTreeMap::new()).problems;
         problems.iter().any(|problem| matches!(problem, RenderError::OutsideRepository(_)))

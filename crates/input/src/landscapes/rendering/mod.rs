@@ -23,8 +23,8 @@ pub(super) mod variables;
 pub(super) mod varying_objects;
 pub(super) mod volatility;
 
-use crate::input::landscapes::error::RenderError;
-use crate::input::repository::join_path;
+use crate::landscapes::error::RenderError;
+use crate::repository::join_path;
 
 /// Resolves a configured path against `directory`.
 pub(crate) fn resolve_path(directory: &str, path: &str) -> Result<String, RenderError> {

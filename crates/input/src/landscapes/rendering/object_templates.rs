@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::base::model::object::GROUP;
-use crate::input::landscapes::files::content::{
+use cpcap_base::model::object::GROUP;
+
+use crate::landscapes::files::content::{
     contains_gardener_objects, kinds_in, names_gardener_kind, top_level_value,
 };
-use crate::input::landscapes::files::hunks::contains_word;
-use crate::input::landscapes::rendering::rendered::split_documents;
-use crate::input::repository::split_path;
+use crate::landscapes::files::hunks::contains_word;
+use crate::landscapes::rendering::rendered::split_documents;
+use crate::repository::split_path;
 
 /// Returns the file name of the template that rendered an object.
 pub(crate) fn name_template(object: &str) -> Option<&str> {

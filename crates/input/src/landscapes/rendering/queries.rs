@@ -4,10 +4,11 @@ use std::collections::HashMap;
 use std::hash::{BuildHasher as _, RandomState};
 use std::sync::{Arc, Mutex};
 
-use crate::base::threads::lock;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
-use crate::input::repository::FileTree;
+use cpcap_base::threads::lock;
+
+use crate::landscapes::error::RenderError;
+use crate::landscapes::rendering::render::{RenderJob, RenderOptions};
+use crate::repository::FileTree;
 
 pub(crate) type RenderAnswer = Result<Arc<str>, Arc<RenderError>>;
 

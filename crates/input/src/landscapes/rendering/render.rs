@@ -4,48 +4,44 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_base::config::file::HelmRelease;
+use cpcap_base::model::object::{API_VERSION, GROUP, ObjectKind};
+use cpcap_base::secrets::{SecretInputs, is_secret_variable, mentions_secrets};
+use cpcap_base::threads::lock;
+use cpcap_base::yaml;
+use cpcap_host::Io;
+use cpcap_host::process::{ProcessError, ProcessLimits};
 use serde_json::{Value, json};
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::config::file::HelmRelease;
-use crate::base::model::object::{API_VERSION, GROUP, ObjectKind};
-use crate::base::secrets::{SecretInputs, is_secret_variable, mentions_secrets};
-use crate::base::threads::lock;
-use crate::base::yaml;
-use crate::host::Io;
-use crate::host::process::{ProcessError, ProcessLimits};
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::ciphertext::{EncryptedValues, has_ciphertext};
-use crate::input::landscapes::files::content::{
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::ciphertext::{EncryptedValues, has_ciphertext};
+use crate::landscapes::files::content::{
     has_gardener_name, parse_documents, refers_to_gardener_kind,
 };
-use crate::input::landscapes::files::limits::find_exceeded_limit;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::archives::{
-    ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
-};
-use crate::input::landscapes::rendering::chart_roles::ChartRole;
-use crate::input::landscapes::rendering::comparisons::{define_guard, guard_comparisons};
-use crate::input::landscapes::rendering::dependency_build::{
+use crate::landscapes::files::limits::find_exceeded_limit;
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile, is_archive, unpack};
+use crate::landscapes::rendering::chart_roles::ChartRole;
+use crate::landscapes::rendering::comparisons::{define_guard, guard_comparisons};
+use crate::landscapes::rendering::dependency_build::{
     BuildCache, BuiltDependencies, DependencyBuild, Files,
 };
-use crate::input::landscapes::rendering::encrypted_release::EncryptedRelease;
-use crate::input::landscapes::rendering::helm::{
-    ChartFiles, may_read_file, supported_kube_version,
-};
-use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
-use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
-use crate::input::landscapes::rendering::object_templates::{
+use crate::landscapes::rendering::encrypted_release::EncryptedRelease;
+use crate::landscapes::rendering::helm::{ChartFiles, may_read_file, supported_kube_version};
+use crate::landscapes::rendering::helmignore::IGNORE_FILE;
+use crate::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
+use crate::landscapes::rendering::object_templates::{
     blank_other_templates, list_object_templates,
 };
-use crate::input::landscapes::rendering::render_input::RenderInput;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::landscapes::rendering::resolve_path;
-use crate::input::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
-use crate::input::landscapes::rendering::secrets::{SecretWords, read_secret_files};
-use crate::input::landscapes::rendering::unpacked_dependencies::plan_verification;
-use crate::input::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
-use crate::input::repository::{
+use crate::landscapes::rendering::render_input::RenderInput;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::landscapes::rendering::resolve_path;
+use crate::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
+use crate::landscapes::rendering::secrets::{SecretWords, read_secret_files};
+use crate::landscapes::rendering::unpacked_dependencies::plan_verification;
+use crate::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
+use crate::repository::{
     FileTree, SkipReason, is_manifest_name, is_within, join_path, list_parents, split_path,
 };
 

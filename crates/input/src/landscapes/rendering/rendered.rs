@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::neighbors::references::find_referenced_kind;
+use cpcap_base::model::object::{DocumentContent, classify_document};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Source, Sources};
+use cpcap_base::yaml;
 use serde_json::Value;
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::neighbors::references::find_referenced_kind;
-use crate::base::model::object::{DocumentContent, classify_document};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Source, Sources};
-use crate::base::yaml;
-use crate::input::landscapes::files::content::top_level_value;
+use crate::landscapes::files::content::top_level_value;
 
 pub(crate) fn split_documents(output: &str) -> impl Iterator<Item = String> {
     output
@@ -121,7 +121,7 @@ pub(crate) fn object_label(document: &str) -> String {
 
 /// Names a manifest for a message. The name of its source, which baselines record, has the label
 /// from before variables were substituted.
-pub(crate) fn name_manifest(source: &Source) -> String {
+pub fn name_manifest(source: &Source) -> String {
     match source.name().rsplit_once('#') {
         Some((job, _))
             if source.embedding.is_none()

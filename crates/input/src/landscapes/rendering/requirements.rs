@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_base::model::constraint::Constraint;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml;
 use serde_json::Value;
 
-use crate::base::model::constraint::Constraint;
-use crate::base::model::version::Version;
-use crate::base::yaml;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{list_at, parse_documents};
-use crate::input::landscapes::rendering::resolve_path;
-use crate::input::repository::{FileTree, join_path};
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{list_at, parse_documents};
+use crate::landscapes::rendering::resolve_path;
+use crate::repository::{FileTree, join_path};
 
 pub(crate) const CHART_FILE: &str = "Chart.yaml";
 pub(super) const LOCAL_SCHEME: &str = "file://";

@@ -5,11 +5,12 @@ use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::base::progress::count_render;
-use crate::host::process::{ProcessError, ProcessLimits, capture_group_output, capture_output};
-use crate::host::{disk, signals};
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::rendering::resolve_path;
+use cpcap_base::progress::count_render;
+use cpcap_host::process::{ProcessError, ProcessLimits, capture_group_output, capture_output};
+use cpcap_host::{disk, signals};
+
+use crate::landscapes::error::RenderError;
+use crate::landscapes::rendering::resolve_path;
 
 /// What a renderer may do.
 #[derive(Clone, Copy)]

@@ -5,13 +5,13 @@ use std::ops::Bound;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use cpcap_base::secrets::{MaskedSource, SecretInputs, SecretSpans, strip_comments};
+use cpcap_base::source::Source;
+use cpcap_base::text::KnownSecrets;
 use serde_json::Value;
 
-use crate::base::secrets::{MaskedSource, SecretInputs, SecretSpans, strip_comments};
-use crate::base::source::Source;
-use crate::base::text::KnownSecrets;
-use crate::input::landscapes::files::hunks::contains_word;
-use crate::input::repository::{FileTree, split_path};
+use crate::landscapes::files::hunks::contains_word;
+use crate::repository::{FileTree, split_path};
 
 const MASK: &str = "***";
 /// Shorter words are masked only if they stand alone.

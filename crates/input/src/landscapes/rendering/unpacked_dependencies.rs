@@ -5,7 +5,7 @@ use super::render_input::RenderInput;
 use super::requirements::{
     CHART_FILE, Dependency, Requirements, read_metadata, verify_archive_name,
 };
-use crate::input::repository::{FileTree, join_path, split_path};
+use crate::repository::{FileTree, join_path, split_path};
 
 /// Returns a build of all local dependencies of `chart`, if one of them is unpacked. Each consists
 /// only of its `Chart.yaml`.

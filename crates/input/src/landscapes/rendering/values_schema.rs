@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::archives::{is_archive, unpack};
 use super::render_input::RenderInput;
-use crate::input::repository::FileTree;
+use crate::repository::FileTree;
 
 pub(super) const SCHEMA_FILE: &str = "values.schema.json";
 

@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::embedded::string_field;
+use cpcap_base::secrets::is_secret_variable;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{self, NodeKind, NodeValue, Tree};
 use serde_json::Value;
 
-use crate::analysis::embedded::string_field;
-use crate::base::secrets::is_secret_variable;
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{self, NodeKind, NodeValue, Tree};
-use crate::input::landscapes::files::content::parse_documents;
-use crate::input::landscapes::files::hunks::first_word;
-use crate::input::landscapes::rendering::expressions::{Environment, expand};
+use crate::landscapes::files::content::parse_documents;
+use crate::landscapes::files::hunks::first_word;
+use crate::landscapes::rendering::expressions::{Environment, expand};
 
 /// The label or annotation that turns substitution off for an object.
 pub(crate) const SUBSTITUTE_KEY: &str = "kustomize.toolkit.fluxcd.io/substitute";

@@ -6,14 +6,14 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use cpcap_analysis::probes::outcome::parse_objects;
+use cpcap_base::yaml;
 use serde_json::{Map, Value};
 
-use crate::analysis::probes::outcome::parse_objects;
-use crate::base::yaml;
-use crate::input::landscapes::files::ciphertext::{ValueType, digest, has_ciphertext};
-use crate::input::landscapes::files::content::{contains_gardener_objects, string_at};
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::rendered::split_documents;
+use crate::landscapes::files::ciphertext::{ValueType, digest, has_ciphertext};
+use crate::landscapes::files::content::{contains_gardener_objects, string_at};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::rendered::split_documents;
 
 const COMMENT: &str = "# Depends on encrypted values: ";
 

@@ -1,9 +1,10 @@
 //! Recognizes the templates whose output can vary from run to run.
 
-use crate::base::source::rendering::Volatility;
-use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
-use crate::input::repository::FileTree;
+use cpcap_base::source::rendering::Volatility;
+
+use crate::landscapes::files::content::is_documentation;
+use crate::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::repository::FileTree;
 
 /// The prefixes of the Helm functions whose result is random.
 const RANDOM_FUNCTIONS: [&str; 10] = [

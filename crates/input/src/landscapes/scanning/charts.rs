@@ -4,19 +4,19 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 use std::sync::OnceLock;
 
+use cpcap_base::config::file::HelmRelease;
 use serde_json::Value;
 
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     has_gardener_name, has_gardener_values, is_documentation, list_at, parse_documents,
 };
-use crate::input::landscapes::files::hunks::contains_word;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::archives::{ChartFile, is_archive, unpack};
-use crate::input::landscapes::rendering::helm::ChartFiles;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::repository::{FileTree, join_path, split_path};
+use crate::landscapes::files::hunks::contains_word;
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::archives::{ChartFile, is_archive, unpack};
+use crate::landscapes::rendering::helm::ChartFiles;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::repository::{FileTree, join_path, split_path};
 
 /// Charts by [`Chart::directory`].
 pub(crate) type ChartIndex = BTreeMap<String, Arc<Chart>>;

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::config::file::{HelmRelease, ManifestSource};
-use crate::base::revisions::{Revisions, Side};
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, join_path};
+use cpcap_base::config::file::{HelmRelease, ManifestSource};
+use cpcap_base::revisions::{Revisions, Side};
+
+use crate::landscapes::deployers::Definition;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, join_path};
 
 /// The `helm` sources of both revisions, with paths from the root.
 #[derive(Default)]

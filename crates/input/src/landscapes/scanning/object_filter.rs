@@ -2,15 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::probes::outcome::parse_objects;
+use cpcap_analysis::probes::volatility::VolatileFields;
 use serde_json::Value;
 
-use crate::analysis::probes::outcome::parse_objects;
-use crate::analysis::probes::volatility::VolatileFields;
-use crate::input::landscapes::deployers::{
+use crate::landscapes::deployers::{
     Definition, DeployerKind, ObjectReference, ObjectStore, remove_field,
 };
-use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::scanning::inventory::SourceInventory;
 
 const VALUE_OBJECT_INPUTS: [&str; 3] = ["/data", "/stringData", "/binaryData"];
 

@@ -5,15 +5,16 @@
 
 use std::collections::HashSet;
 
-use crate::base::model::object::GROUP;
-use crate::base::source::{HelmFeature, HelmFeatureUse};
-use crate::input::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile};
-use crate::input::landscapes::rendering::object_templates::{
+use cpcap_base::model::object::GROUP;
+use cpcap_base::source::{HelmFeature, HelmFeatureUse};
+
+use crate::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile};
+use crate::landscapes::rendering::object_templates::{
     blank_other_templates, list_object_templates, name_isolated_template, name_template,
 };
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::{FileTree, is_within};
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::{FileTree, is_within};
 
 struct StateExpression {
     name: &'static str,

@@ -3,20 +3,20 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use cpcap_analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
+use cpcap_analysis::neighbors::references::{ShootReference, find_referenced_kind};
+use cpcap_base::yaml;
 use serde_json::Value;
 
-use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
-use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
-use crate::base::yaml;
-use crate::input::landscapes::deployers::{
+use crate::landscapes::deployers::{
     Definition, has_deployer_marker, is_source_object, parse_with_implied_objects,
 };
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     contains_gardener_objects, find_syntax_error, is_spiff_template, kinds_in, list_at,
     names_gardener_kind, string_at, strings_in,
 };
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
+use crate::landscapes::files::mentions::Mentions;
+use crate::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// What one file defines.
 #[derive(Default)]

@@ -1,11 +1,11 @@
 //! Compares the keys and the location of a file that no source lists with those of a chart's values.
 
+use cpcap_base::yaml::{self, YamlDocument};
 use serde_json::{Map, Value};
 
-use crate::base::yaml::{self, YamlDocument};
-use crate::input::landscapes::files::content::has_gardener_values;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::repository::{is_hidden, is_manifest_name, is_within, join_path, split_path};
+use crate::landscapes::files::content::has_gardener_values;
+use crate::landscapes::scanning::charts::Chart;
+use crate::repository::{is_hidden, is_manifest_name, is_within, join_path, split_path};
 
 /// Workflows and the settings of other tools have these keys too.
 const COMMON_KEYS: [&str; 4] = ["name", "version", "env", "image"];

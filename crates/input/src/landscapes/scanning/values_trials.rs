@@ -5,16 +5,16 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
-use crate::input::landscapes::deployers::DeployerKind;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::deployers::DeployerKind;
+use crate::landscapes::files::content::{
     contains_gardener_objects, has_gardener_values, parse_documents,
 };
-use crate::input::landscapes::files::value_lines::change_value;
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::values_files::{ValuesFile, is_named, shares_inner_key};
-use crate::input::repository::FileTree;
+use crate::landscapes::files::value_lines::change_value;
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::values_files::{ValuesFile, is_named, shares_inner_key};
+use crate::repository::FileTree;
 
 /// Limits the renders of one search. After that, a shared key is enough.
 const MAX_RENDERS: usize = 200;

@@ -5,20 +5,21 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::kustomize::is_kustomization;
+use cpcap_base::source::FileId;
+use cpcap_host::CliResult;
+
 use super::references::list_missing_profiles;
 use super::selected::SelectedPaths;
 use super::{LandscapeQuery, is_loaded};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::source::FileId;
-use crate::host::CliResult;
-use crate::input::landscapes::deployers::has_deployer_marker;
-use crate::input::landscapes::loading::job_filter::{JobFilter, WantedObject};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::path_selection::PathSelection;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::workspace::Workspace;
-use crate::input::repository::{FileTree, is_manifest_name, is_within, list_parents};
+use crate::landscapes::deployers::has_deployer_marker;
+use crate::landscapes::loading::job_filter::{JobFilter, WantedObject};
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::path_selection::PathSelection;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::workspace::Workspace;
+use crate::repository::{FileTree, is_manifest_name, is_within, list_parents};
 
 /// With `runs_all`, every job in the searched directories runs.
 pub(super) fn load_for_paths(

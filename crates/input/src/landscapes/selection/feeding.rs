@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
 
+use cpcap_analysis::landscape::kustomize::is_kustomization;
+use cpcap_base::source::rendering::{DataExtent, Rendering};
+use cpcap_base::source::{FileId, Source, Sources};
 use serde_json::{Value, json};
 
 use super::kustomizations::is_replacement_source;
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::source::rendering::{DataExtent, Rendering};
-use crate::base::source::{FileId, Source, Sources};
-use crate::input::landscapes::files::content::parse_documents;
+use crate::landscapes::files::content::parse_documents;
 
 /// A field that no object has.
 const PROBE_FIELD: &str = "cpcapProbe";

@@ -5,23 +5,24 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::config::file::NAME;
-use crate::base::model::object::GROUP;
-use crate::base::source::Source;
-use crate::base::yaml::decode_text;
-use crate::host::paths::matches_patterns;
-use crate::input::inputs::absolute_name;
-use crate::input::landscapes::deployers::has_deployer_marker;
-use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::rendering::kustomize::is_plain_list;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::reader::InputReader;
-use crate::input::repository::{FileTree, is_manifest_name, split_path};
+use cpcap_analysis::landscape::kustomize::is_kustomization;
+use cpcap_base::config::file::NAME;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::source::Source;
+use cpcap_base::yaml::decode_text;
+use cpcap_host::paths::matches_patterns;
+
+use crate::inputs::absolute_name;
+use crate::landscapes::deployers::has_deployer_marker;
+use crate::landscapes::files::content::is_documentation;
+use crate::landscapes::rendering::kustomize::is_plain_list;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::reader::InputReader;
+use crate::repository::{FileTree, is_manifest_name, split_path};
 
 /// Whether discovery may find other objects in `tree` than the `read` files have as they are written.
 /// With `--no-config`, only an overlay among those counts.
-pub(crate) fn has_hidden_input(
+pub fn has_hidden_input(
     tree: &FileTree,
     read: &[&Source],
     needs_users: bool,

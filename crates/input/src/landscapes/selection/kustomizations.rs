@@ -1,9 +1,10 @@
 //! Reads from a kustomization whether it is worth building for a named file.
 
-use crate::base::model::time::Time;
-use crate::base::source::Source;
-use crate::base::yaml::{self, NodeKind, NodeValue, Style};
-use crate::input::landscapes::files::content::{list_at, parse_documents};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Source;
+use cpcap_base::yaml::{self, NodeKind, NodeValue, Style};
+
+use crate::landscapes::files::content::{list_at, parse_documents};
 
 /// Whether Kustomize reads a value of a manifest differently from kubectl. It completes an unquoted
 /// date to a timestamp, and takes `yes` and `off` for strings.

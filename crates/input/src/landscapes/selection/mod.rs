@@ -13,19 +13,20 @@ mod selected;
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::coverage::Unlisted;
-use crate::base::source::{FileId, GapEffect, Source, Sources};
-use crate::host::{CliError, CliResult, Io};
-use crate::input::landscapes::loading::loader::{ManifestLoader, SKIPPED};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::path_selection::PathSelection;
-use crate::input::landscapes::overlay_root::open_enclosing_tree;
-use crate::input::landscapes::workspace::{Workspace, open_work_tree};
-use crate::input::reader::InputReader;
-use crate::input::repository::FileTree;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::coverage::Unlisted;
+use cpcap_base::source::{FileId, GapEffect, Source, Sources};
+use cpcap_host::{CliError, CliResult, Io};
 
-pub(crate) use hidden_input::has_hidden_input;
+use crate::landscapes::loading::loader::{ManifestLoader, SKIPPED};
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::path_selection::PathSelection;
+use crate::landscapes::overlay_root::open_enclosing_tree;
+use crate::landscapes::workspace::{Workspace, open_work_tree};
+use crate::reader::InputReader;
+use crate::repository::FileTree;
+
+pub use hidden_input::has_hidden_input;
 pub(super) use selected::renders_nothing;
 use selected::{SelectedPaths, find_real_path};
 

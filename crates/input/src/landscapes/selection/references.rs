@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::input::landscapes::loading::job_filter::WantedObject;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::Sources;
+
+use crate::landscapes::loading::job_filter::WantedObject;
 
 /// A kind, a namespace and a name. A CloudProfile has no namespace.
 type ProfileKey = (ObjectKind, String, String);

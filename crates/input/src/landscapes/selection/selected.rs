@@ -3,14 +3,15 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::{FileId, Sources};
+
 use super::feeding::{narrow_to_fed, narrow_to_subchart};
-use crate::analysis::landscape::InputFile;
-use crate::base::source::{FileId, Sources};
-use crate::input::inputs::absolute_name;
-use crate::input::landscapes::files::content::contains_gardener_objects;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::workspace::Workspace;
-use crate::input::repository::FileTree;
+use crate::inputs::absolute_name;
+use crate::landscapes::files::content::contains_gardener_objects;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::workspace::Workspace;
+use crate::repository::FileTree;
 
 pub(super) struct SelectedPaths<'a> {
     /// The directories in the tree, from its root.

@@ -1,18 +1,19 @@
 //! Finds the definitions of deployers whose effect on Gardener objects is unknown.
 
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::revisions::Revisions;
-use crate::base::yaml::{self, YamlDocument};
-use crate::input::landscapes::deployers::{Definition, DeployerKind, has_deployer_marker};
-use crate::input::landscapes::files::config_entries::format_source;
-use crate::input::landscapes::files::content::kinds_in;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::landscapes::scanning::inventory::{SourceInventory, has_file_in, values_files};
-use crate::input::landscapes::unit_changes::malformed_deployers::note_malformed_deployers;
-use crate::input::landscapes::unit_changes::queries::find_edit;
-use crate::input::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::yaml::{self, YamlDocument};
+
+use crate::landscapes::deployers::{Definition, DeployerKind, has_deployer_marker};
+use crate::landscapes::files::config_entries::format_source;
+use crate::landscapes::files::content::kinds_in;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::landscapes::scanning::inventory::{SourceInventory, has_file_in, values_files};
+use crate::landscapes::unit_changes::malformed_deployers::note_malformed_deployers;
+use crate::landscapes::unit_changes::queries::find_edit;
+use crate::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
 
 /// `followed` has the deployers that a landscape which was not loaded may follow.
 pub(crate) fn find_deployer_gaps(

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::coverage::PARTIAL_FLEET;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::units::Destination;
-use crate::input::landscapes::files::outline::list_profile_references;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::coverage::PARTIAL_FLEET;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::units::Destination;
+
+use crate::landscapes::files::outline::list_profile_references;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::manifests::LandscapeManifests;
 
 /// Reports the destinations that use a changed profile which only another destination gets.
 pub(crate) fn find_destination_aliases(

@@ -1,13 +1,13 @@
 //! Notes the new and edited objects of deployers that are too malformed to show what they deploy.
 
+use cpcap_base::coverage::UNRENDERED_EDIT;
 use serde_json::Value;
 
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::input::landscapes::deployers::{Definition, DeployerKind};
-use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, is_manifest_name, is_within};
+use crate::landscapes::deployers::{Definition, DeployerKind};
+use crate::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, is_manifest_name, is_within};
 
 pub(crate) fn note_malformed_deployers(
     loader: &mut ManifestLoader<'_>,

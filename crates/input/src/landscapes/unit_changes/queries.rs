@@ -4,12 +4,12 @@ use std::collections::HashSet;
 
 use serde_json::Value;
 
-use crate::input::landscapes::deployers::UnitGap;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::deployers::UnitGap;
+use crate::landscapes::files::content::{
     contains_gardener_objects, is_documentation, parse_documents,
 };
-use crate::input::landscapes::loading::loaded::LoadedUnit;
-use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::loaded::LoadedUnit;
+use crate::landscapes::loading::loader::ManifestLoader;
 
 pub(crate) fn has_gap(unit: &LoadedUnit, gap: &UnitGap) -> bool {
     unit.gaps.iter().any(|other| other.cause == gap.cause)

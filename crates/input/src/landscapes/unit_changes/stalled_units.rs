@@ -5,14 +5,13 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use crate::base::source::FileId;
-use crate::base::source::units::UnitId;
-use crate::input::landscapes::deployers::{
-    Definition, DeployerKind, GapScope, ObjectReference, UnitGap,
-};
-use crate::input::landscapes::loading::loaded::{LoadedSources, LoadedUnit, index_units};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::unit_changes::queries::{find_edit, has_gap, has_other_objects};
+use cpcap_base::source::FileId;
+use cpcap_base::source::units::UnitId;
+
+use crate::landscapes::deployers::{Definition, DeployerKind, GapScope, ObjectReference, UnitGap};
+use crate::landscapes::loading::loaded::{LoadedSources, LoadedUnit, index_units};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::unit_changes::queries::{find_edit, has_gap, has_other_objects};
 
 pub(crate) fn restore_stalled_units(
     loader: &mut ManifestLoader<'_>,

@@ -5,18 +5,19 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::coverage::PARTIAL_FLEET;
-use crate::base::deployment::ApplyMode;
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::input::landscapes::deployers::{Definition, GapScope};
-use crate::input::landscapes::files::content::{ObjectIdentity, object_identities};
-use crate::input::landscapes::files::outline::list_profile_references;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::landscapes::unit_changes::destination_aliases::list_changed_profiles;
-use crate::input::repository::{is_manifest_name, is_within};
+use cpcap_base::coverage::PARTIAL_FLEET;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+
+use crate::landscapes::deployers::{Definition, GapScope};
+use crate::landscapes::files::content::{ObjectIdentity, object_identities};
+use crate::landscapes::files::outline::list_profile_references;
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::landscapes::unit_changes::destination_aliases::list_changed_profiles;
+use crate::repository::{is_manifest_name, is_within};
 
 /// A manifest or a kustomization that no deployer reads.
 struct LooseSource {

@@ -4,15 +4,14 @@ use std::cell::LazyCell;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use crate::base::coverage::NOT_APPLIED;
-use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
-use crate::input::landscapes::deployers::{
-    Definition, has_deployer_marker, parse_with_implied_objects,
-};
-use crate::input::landscapes::loading::loaded::{LoadedUnit, index_units};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::unit_changes::queries::has_other_objects;
-use crate::input::repository::{FileTree, is_manifest_name};
+use cpcap_base::coverage::NOT_APPLIED;
+use cpcap_base::source::units::{ApplyUnit, RevisionUnits, UnitId};
+
+use crate::landscapes::deployers::{Definition, has_deployer_marker, parse_with_implied_objects};
+use crate::landscapes::loading::loaded::{LoadedUnit, index_units};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::unit_changes::queries::has_other_objects;
+use crate::repository::{FileTree, is_manifest_name};
 
 /// The units of one revision.
 #[derive(Clone, Copy)]

@@ -3,21 +3,19 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_base::coverage::{NOT_APPLIED, UNRENDERED_EDIT};
+use cpcap_base::deployment::{ApplyMode, OwnedObjectKey};
+use cpcap_base::source::Source;
+use cpcap_base::source::units::{ApplyUnit, LandscapeUnits, RevisionUnits, UnitId};
 use serde_json::Value;
 
-use crate::base::coverage::{NOT_APPLIED, UNRENDERED_EDIT};
-use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::source::Source;
-use crate::base::source::units::{ApplyUnit, LandscapeUnits, RevisionUnits, UnitId};
-use crate::input::landscapes::deployers::{GapScope, ObjectReference, UnitGap};
-use crate::input::landscapes::files::content::{is_documentation, parse_documents};
-use crate::input::landscapes::loading::loaded::{LoadedSources, LoadedUnit, index_units};
-use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
-use crate::input::landscapes::unit_changes::queries::{find_edit, has_gap, has_other_objects};
-use crate::input::landscapes::unit_changes::stalled_units::restore_stalled_units;
-use crate::input::landscapes::unit_changes::unit_dependencies::{
-    UnitGraph, report_broken_dependencies,
-};
+use crate::landscapes::deployers::{GapScope, ObjectReference, UnitGap};
+use crate::landscapes::files::content::{is_documentation, parse_documents};
+use crate::landscapes::loading::loaded::{LoadedSources, LoadedUnit, index_units};
+use crate::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+use crate::landscapes::unit_changes::queries::{find_edit, has_gap, has_other_objects};
+use crate::landscapes::unit_changes::stalled_units::restore_stalled_units;
+use crate::landscapes::unit_changes::unit_dependencies::{UnitGraph, report_broken_dependencies};
 
 /// Records the gaps of the units, and returns how they are applied.
 pub(crate) fn compare_units(

@@ -6,53 +6,50 @@ pub(crate) mod target_branch;
 use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::{
-    Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME,
-};
-use crate::base::coverage::{EMPTY_LANDSCAPE, NO_OBJECTS};
-use crate::base::progress::{Count, Step};
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::{GapEffect, InputGap, Source, Sources};
-use crate::compare::changed_files::{ChangeReview, ChangedFile, PolicyChange};
-use crate::host::paths::normalize_path;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::flags::InputArgs;
-use crate::input::landscapes::assembly::discovery::discover;
-use crate::input::landscapes::assembly::removed::{RemainingLandscape, load_removed};
-use crate::input::landscapes::assembly::revisions::assemble;
-use crate::input::landscapes::coverage::gaps::unlisted_patches::note_unlisted_patches;
-use crate::input::landscapes::coverage::gaps::unlisted_values::find_former_values_gaps;
-use crate::input::landscapes::coverage::gaps::{find_gaps, note_displaced_submodules};
-use crate::input::landscapes::coverage::other_landscapes::{
-    LandscapeSettings, list_changed_landscapes,
-};
-use crate::input::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
-use crate::input::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
-use crate::input::landscapes::coverage::unrendered_edits::note_unrendered_edits;
-use crate::input::landscapes::deployers::{self, Deployer};
-use crate::input::landscapes::files::content::{contains_gardener_objects, names_gardener_kind};
-use crate::input::landscapes::files::data_tree::list_types;
-use crate::input::landscapes::loading::destinations::find_unselected_destinations;
-use crate::input::landscapes::loading::failures::resolve_failures;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, SKIPPED};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::rendering::render::RenderOptions;
-use crate::input::landscapes::scanning::mirrors::resolve_release;
-use crate::input::landscapes::unit_changes::deployer_gaps::find_deployer_gaps;
-use crate::input::landscapes::unit_changes::destination_aliases::find_destination_aliases;
-use crate::input::landscapes::unit_changes::undeployed_sources::find_unlisted_sources;
-use crate::input::landscapes::unit_changes::unit_gaps::note_undeployed_edits;
-use crate::input::reader::InputReader;
-use crate::input::repository::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::{Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME};
+use cpcap_base::coverage::{EMPTY_LANDSCAPE, NO_OBJECTS};
+use cpcap_base::progress::{Count, Step};
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::{GapEffect, InputGap, Source, Sources};
+use cpcap_compare::changed_files::{ChangeReview, ChangedFile, PolicyChange};
+use cpcap_host::paths::normalize_path;
+use cpcap_host::{CliError, CliResult, Io};
+use cpcap_ops::check::UnreadContent;
+
+use crate::flags::InputArgs;
+use crate::landscapes::assembly::discovery::discover;
+use crate::landscapes::assembly::removed::{RemainingLandscape, load_removed};
+use crate::landscapes::assembly::revisions::assemble;
+use crate::landscapes::coverage::gaps::unlisted_patches::note_unlisted_patches;
+use crate::landscapes::coverage::gaps::unlisted_values::find_former_values_gaps;
+use crate::landscapes::coverage::gaps::{find_gaps, note_displaced_submodules};
+use crate::landscapes::coverage::other_landscapes::{LandscapeSettings, list_changed_landscapes};
+use crate::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
+use crate::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
+use crate::landscapes::coverage::unrendered_edits::note_unrendered_edits;
+use crate::landscapes::deployers::{self, Deployer};
+use crate::landscapes::files::content::{contains_gardener_objects, names_gardener_kind};
+use crate::landscapes::files::data_tree::list_types;
+use crate::landscapes::loading::destinations::find_unselected_destinations;
+use crate::landscapes::loading::failures::resolve_failures;
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision, SKIPPED};
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::landscapes::loading::sources::load_landscape;
+use crate::landscapes::rendering::render::RenderOptions;
+use crate::landscapes::scanning::mirrors::resolve_release;
+use crate::landscapes::unit_changes::deployer_gaps::find_deployer_gaps;
+use crate::landscapes::unit_changes::destination_aliases::find_destination_aliases;
+use crate::landscapes::unit_changes::undeployed_sources::find_unlisted_sources;
+use crate::landscapes::unit_changes::unit_gaps::note_undeployed_edits;
+use crate::reader::InputReader;
+use crate::repository::{
     FileTree, Repository, is_hidden, is_manifest_name, is_within, join_path, split_path,
 };
-use crate::input::settings;
-use crate::ops::check::UnreadContent;
+use crate::settings;
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
@@ -69,7 +66,7 @@ pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<
 }
 
 /// A revision to load manifests from, and optionally an older one to compare it with.
-pub(crate) struct Workspace<'a> {
+pub struct Workspace<'a> {
     pub(super) loader: ManifestLoader<'a>,
     args: &'a InputArgs,
     landscapes: &'a [LandscapeConfig],
@@ -91,7 +88,7 @@ pub(crate) struct Workspace<'a> {
 
 impl<'a> Workspace<'a> {
     /// File names are shown relative to `display_root`.
-    pub(crate) fn new(
+    pub fn new(
         base: Option<&'a FileTree>,
         head: &'a FileTree,
         display_root: &'a Path,
@@ -152,10 +149,7 @@ impl<'a> Workspace<'a> {
 
     /// Loads the configured landscapes or, without any, what it finds in `directories`. That
     /// includes the units which deploy the objects that their Shoots refer to.
-    pub(crate) fn load_rendered(
-        &mut self,
-        directories: &[String],
-    ) -> CliResult<Vec<LandscapeManifests>> {
+    pub fn load_rendered(&mut self, directories: &[String]) -> CliResult<Vec<LandscapeManifests>> {
         loop {
             let checkpoint = self.loader.cache.checkpoint();
             let landscapes = self.load_known_sources(directories)?;
@@ -221,7 +215,7 @@ impl<'a> Workspace<'a> {
 
     /// Accounts for the changed files, after `landscapes` have been loaded, and adds notes to those.
     /// Appends the removed landscapes whose objects the change deletes.
-    pub(crate) fn review_change(
+    pub fn review_change(
         &mut self,
         landscapes: &mut Vec<LandscapeManifests>,
         allows_templates: bool,
@@ -363,7 +357,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Reads both revisions of a file that no landscape has loaded. Returns `None` without a base.
-    pub(crate) fn read_contents(&mut self, path: &str) -> Option<Revisions<UnreadContent>> {
+    pub fn read_contents(&mut self, path: &str) -> Option<Revisions<UnreadContent>> {
         let revisions = Revisions::new(self.loader.base_revision()?, self.loader.head_revision());
         Some(revisions.map(|revision| {
             let text =
@@ -384,7 +378,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Returns the directory of the base's configuration file.
-    pub(crate) fn base_config_directory(&self) -> &str {
+    pub fn base_config_directory(&self) -> &str {
         let file = self.config_files.old.as_deref();
         file.map_or("", |file| split_path(file).0)
     }
@@ -413,7 +407,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Keeps files of either revision out of the landscapes.
-    pub(crate) fn ignore_paths(&mut self, paths: Vec<String>) {
+    pub fn ignore_paths(&mut self, paths: Vec<String>) {
         self.loader.ignored.extend(paths);
     }
 
@@ -527,7 +521,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Reads all manifests without rendering. Hidden directories are read only if they are `selected`.
-    pub(crate) fn load_plain(&mut self, selected: &[String]) -> CliResult<LandscapeManifests> {
+    pub fn load_plain(&mut self, selected: &[String]) -> CliResult<LandscapeManifests> {
         self.loader.cache.is_plain = true;
         let is_visible = |path: &str| {
             self.args.no_ignore
@@ -570,7 +564,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Finds the patches, kustomizations, charts and values files that a plain comparison misses.
-    pub(crate) fn unrendered_files(&mut self, selected: &[String]) -> Vec<InputGap> {
+    pub fn unrendered_files(&mut self, selected: &[String]) -> Vec<InputGap> {
         self.loader.cache.is_plain = true;
         self.find_gaps(LoadMode::Plain, "", selected);
         self.loader.take_gaps()
@@ -606,11 +600,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Keeps untracked inputs and outputs that the command line names out of the landscapes.
-    pub(crate) fn ignore_files<'p>(
-        &mut self,
-        paths: impl Iterator<Item = &'p PathBuf>,
-        cwd: &Path,
-    ) {
+    pub fn ignore_files<'p>(&mut self, paths: impl Iterator<Item = &'p PathBuf>, cwd: &Path) {
         let head = self.loader.head;
         let base = self.loader.base;
         let paths = paths.filter_map(|path| head.locate(path, cwd));
@@ -620,7 +610,7 @@ impl<'a> Workspace<'a> {
     }
 
     /// Reads those `paths` that exist in the newer revision from both, and removes them from the list.
-    pub(crate) fn take_context(
+    pub fn take_context(
         &mut self,
         paths: &mut Vec<PathBuf>,
         cwd: &Path,

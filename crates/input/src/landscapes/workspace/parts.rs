@@ -3,26 +3,27 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use cpcap_base::config::file::LandscapeConfig;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_host::{CliResult, Io};
+
 use super::{Workspace, open_work_tree};
-use crate::base::config::file::LandscapeConfig;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::host::{CliResult, Io};
-use crate::input::inputs::absolute_name;
-use crate::input::landscapes::assembly::revisions::assemble;
-use crate::input::landscapes::deployers::find_configured;
-use crate::input::landscapes::error::SourceError;
-use crate::input::landscapes::loading::failures::describe_fatal;
-use crate::input::landscapes::loading::job_filter::JobFilter;
-use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::scanning::inventory::values_files;
-use crate::input::reader::InputReader;
-use crate::input::repository::FileTree;
+use crate::inputs::absolute_name;
+use crate::landscapes::assembly::revisions::assemble;
+use crate::landscapes::deployers::find_configured;
+use crate::landscapes::error::SourceError;
+use crate::landscapes::loading::failures::describe_fatal;
+use crate::landscapes::loading::job_filter::JobFilter;
+use crate::landscapes::loading::loaded::LoadedSources;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::loading::sources::load_landscape;
+use crate::landscapes::scanning::inventory::values_files;
+use crate::reader::InputReader;
+use crate::repository::FileTree;
 
 /// The plain manifests of a landscape, and the output of some of its jobs. All paths are absolute.
-pub(crate) struct LandscapePart {
+pub struct LandscapePart {
     pub manifests: LandscapeManifests,
     pub failures: Vec<PartFailure>,
     /// The files that are read as they are.
@@ -31,7 +32,7 @@ pub(crate) struct LandscapePart {
     pub input_paths: BTreeSet<String>,
 }
 
-pub(crate) struct PartFailure {
+pub struct PartFailure {
     pub error: SourceError,
     /// The real paths of the inputs, from the root of the repository.
     pub inputs: BTreeSet<String>,
@@ -46,13 +47,13 @@ impl LandscapePart {
 }
 
 /// Returns the work tree of the configuration file, if that lists landscapes.
-pub(crate) fn open_listed_tree(reader: &InputReader<'_>) -> CliResult<Option<FileTree>> {
+pub fn open_listed_tree(reader: &InputReader<'_>) -> CliResult<Option<FileTree>> {
     let config = reader.config().filter(|config| !config.file.landscapes.is_empty());
     config.map(|config| open_work_tree(&config.dir, reader.options().max_file_size)).transpose()
 }
 
 /// Loads what `filter` admits in each landscape that `--landscape` and `is_wanted` select.
-pub(crate) fn load_parts(
+pub fn load_parts(
     reader: &InputReader<'_>,
     tree: &FileTree,
     filter: &JobFilter,
@@ -69,7 +70,7 @@ pub(crate) fn load_parts(
 }
 
 /// Lists the landscapes that may read one of the absolute `paths`. No renderer is started.
-pub(crate) fn list_possible_users(
+pub fn list_possible_users(
     reader: &InputReader<'_>,
     paths: &[&str],
     io: &Io<'_>,

@@ -3,26 +3,27 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::Configuration;
+use cpcap_base::coverage::{TARGET_MISSING, TARGET_NEEDED};
+use cpcap_base::progress::{Count, Step};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::shell::quote_argument;
+use cpcap_base::source::Sources;
+use cpcap_compare::changed_files::Reach;
+
 use super::{Workspace, list_releases, parse_config};
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::Configuration;
-use crate::base::coverage::{TARGET_MISSING, TARGET_NEEDED};
-use crate::base::progress::{Count, Step};
-use crate::base::revisions::Revisions;
-use crate::base::shell::quote_argument;
-use crate::base::source::Sources;
-use crate::compare::changed_files::Reach;
-use crate::input::landscapes::coverage::moved_target::{
+use crate::landscapes::coverage::moved_target::{
     TargetChange, find_changed_object, list_edited_sources, note_moved_target,
 };
-use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::scanning::inventory::{ReferencedNames, list_referenced_names};
-use crate::input::repository::{FileTree, NewerCommits, Repository, is_within};
+use crate::landscapes::files::content::is_documentation;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::scanning::inventory::{ReferencedNames, list_referenced_names};
+use crate::repository::{FileTree, NewerCommits, Repository, is_within};
 
 /// A target branch that has moved, and the settings to load it with.
-pub(crate) struct MovedTarget<'a> {
+pub struct MovedTarget<'a> {
     pub repository: &'a Repository,
     pub commits: &'a NewerCommits,
     /// The `with` paths of the configuration file, relative to `cwd`.
@@ -33,7 +34,7 @@ pub(crate) struct MovedTarget<'a> {
 
 impl Workspace<'_> {
     /// Notes that the target branch has moved. That is a gap if the merge may have another result.
-    pub(crate) fn note_newer_commits(
+    pub fn note_newer_commits(
         &mut self,
         target: &MovedTarget<'_>,
         landscapes: &mut [LandscapeManifests],
@@ -45,7 +46,7 @@ impl Workspace<'_> {
     }
 
     /// Notes that the clone lacks the target branch. That is a gap if its newer commits could matter.
-    pub(crate) fn note_missing_target(
+    pub fn note_missing_target(
         &mut self,
         branch: &str,
         landscapes: &mut [LandscapeManifests],

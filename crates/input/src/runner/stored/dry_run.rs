@@ -5,16 +5,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use std::time::Instant;
 
+use cpcap_base::progress::{Count, Step};
+use cpcap_base::threads;
+use cpcap_compare::plan::{DryRunAnswer, DryRunRequest, DryRunServer, DryRunVerb};
+use cpcap_host::Io;
+use cpcap_host::process::{ProcessError, stream_output};
 use serde_json::Value as Json;
 
 use super::live::{KubectlOptions, Scope, list_get_arguments, reports_absence};
 use super::rejection::{classify_failure, list_warnings, shorten_message};
-use crate::base::progress::{Count, Step};
-use crate::base::threads;
-use crate::compare::plan::{DryRunAnswer, DryRunRequest, DryRunServer, DryRunVerb};
-use crate::host::Io;
-use crate::host::process::{ProcessError, stream_output};
-use crate::input::flags::StoredArgs;
+use crate::flags::StoredArgs;
 
 /// A flag on the command line overrides its default in a `kuberc` file.
 const COMMON_FLAGS: [&str; 4] =
@@ -29,7 +29,7 @@ const MAX_UNBATCHED: usize = 10;
 const BATCH_SIZE: usize = 20;
 
 /// Sends objects through the user's kubectl.
-pub(crate) struct DryRunClient(KubectlOptions);
+pub struct DryRunClient(KubectlOptions);
 
 impl DryRunClient {
     pub(crate) fn new(args: &StoredArgs, io: &Io<'_>) -> Self {

@@ -2,20 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use cpcap_analysis::landscape::export::{ExportedObject, is_export};
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_base::deployment::{ExportSummary, OwnedObjectKey};
+use cpcap_base::listed_profiles::ListedProfiles;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::FileId;
+
 use super::live::ClusterCoverage;
-use crate::analysis::landscape::export::{ExportedObject, is_export};
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::base::deployment::{ExportSummary, OwnedObjectKey};
-use crate::base::listed_profiles::ListedProfiles;
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::base::source::FileId;
-use crate::input::exports::Precedence;
-use crate::input::runner::{CommandSubject, LoadedInputs};
+use crate::exports::Precedence;
+use crate::runner::{CommandSubject, LoadedInputs};
 
 /// What the positional paths of a command name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::input::runner) enum NamedPaths {
+pub(in crate::runner) enum NamedPaths {
     /// There are none, or they include the working directory or an export.
     Everything,
     /// At least one directory.

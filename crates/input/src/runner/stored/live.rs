@@ -6,14 +6,15 @@ use std::io::{self, BufRead as _, BufReader, IsTerminal as _, Read};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+use cpcap_analysis::garden::{INFO_NAME, INFO_NAMESPACE};
+use cpcap_analysis::landscape::export::{ExportError, ExportReader};
+use cpcap_base::listed_profiles::ListedProfiles;
+use cpcap_base::model::object::GROUP;
+use cpcap_host::Io;
+use cpcap_host::process::{ProcessError, stream_output};
+
 use super::relay::StderrRelay;
-use crate::analysis::garden::{INFO_NAME, INFO_NAMESPACE};
-use crate::analysis::landscape::export::{ExportError, ExportReader};
-use crate::base::listed_profiles::ListedProfiles;
-use crate::base::model::object::GROUP;
-use crate::host::Io;
-use crate::host::process::{ProcessError, stream_output};
-use crate::input::flags::StoredArgs;
+use crate::flags::StoredArgs;
 
 const DEFAULT_TIMEOUT: u32 = 300;
 const SHOOTS: &str = "shoots";

@@ -11,16 +11,17 @@ mod unnamed;
 
 use std::path::Path;
 
-use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::base::config::file::{ManifestSource, NAME};
-use crate::host::paths::normalize_path;
-use crate::host::{CliError, CliResult, Io};
-use crate::input::exports::{ExportOrigin, ExportRequest, Precedence};
-use crate::input::inputs;
-use crate::input::landscapes::SourcePattern;
-use crate::input::reader::InputReader;
-use crate::input::runner::{InputRequest, LoadedInputs, require_one_landscape};
-use crate::input::settings::server::chosen_release;
+use cpcap_analysis::landscape::shoot_counts::ShootCounts;
+use cpcap_base::config::file::{ManifestSource, NAME};
+use cpcap_host::paths::normalize_path;
+use cpcap_host::{CliError, CliResult, Io};
+
+use crate::exports::{ExportOrigin, ExportRequest, Precedence};
+use crate::inputs;
+use crate::landscapes::SourcePattern;
+use crate::reader::InputReader;
+use crate::runner::{InputRequest, LoadedInputs, require_one_landscape};
+use crate::settings::server::chosen_release;
 
 pub(super) use dry_run::DryRunClient;
 pub(super) use identity::NamedPaths;

@@ -1,8 +1,9 @@
 //! Tells from kubectl's error message whether the API server rejected an object, or did not answer.
 
+use cpcap_base::sanitize::escape_prose;
+use cpcap_compare::plan::DryRunAnswer;
+
 use super::reasons::split_reasons;
-use crate::base::sanitize::escape_prose;
-use crate::compare::plan::DryRunAnswer;
 
 const MAX_WARNINGS: usize = 10;
 const MAX_MESSAGE_CHARS: usize = 1000;

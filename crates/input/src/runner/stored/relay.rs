@@ -2,9 +2,9 @@
 
 use std::io::Write;
 
-use crate::analysis::landscape::export::KUBECTL_ERRORS;
-use crate::base::sanitize::escape_line;
-use crate::output::runner_commands::escape_runner_commands;
+use cpcap_analysis::landscape::export::KUBECTL_ERRORS;
+use cpcap_base::sanitize::escape_line;
+use cpcap_output::runner_commands::escape_runner_commands;
 
 /// The number of bytes of error messages that are held back. Further ones are shown at once.
 const MAX_HELD_BYTES: usize = 8 << 10;

@@ -5,22 +5,23 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use super::identity::{LoadedExport, ManifestIndex};
-use super::live::{ClusterCoverage, Kubectl, LiveQuery};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::export::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::export::{
     ExportError, ExportFile, ExportReader, ExportSection, KnownRevisions, MAX_BYTES, merge_files,
 };
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::progress::{Count, Step};
-use crate::host::disk::describe_io_error;
-use crate::host::paths::resolve_argument;
-use crate::host::{CliError, CliResult, Io, memory};
-use crate::input::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
-use crate::input::inputs;
-use crate::input::reader::InputReader;
-use crate::input::repository::Confinement;
-use crate::input::runner::{InputRequest, LoadedInputs};
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::progress::{Count, Step};
+use cpcap_host::disk::describe_io_error;
+use cpcap_host::paths::resolve_argument;
+use cpcap_host::{CliError, CliResult, Io, memory};
+
+use super::identity::{LoadedExport, ManifestIndex};
+use super::live::{ClusterCoverage, Kubectl, LiveQuery};
+use crate::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
+use crate::inputs;
+use crate::reader::InputReader;
+use crate::repository::Confinement;
+use crate::runner::{InputRequest, LoadedInputs};
 
 /// A file with one of these extensions, or that of a manifest, is never skipped.
 const EXPORT_EXTENSIONS: [&str; 3] = ["gz", "jsonl", "ndjson"];

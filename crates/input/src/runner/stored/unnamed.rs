@@ -1,9 +1,10 @@
 //! Checks the exports among a command's ordinary input files, which are read like manifests.
 
+use cpcap_analysis::landscape::export::{ExportError, ExportReader, KnownRevisions, is_export};
+use cpcap_host::CliResult;
+
 use super::source::unusable_export;
-use crate::analysis::landscape::export::{ExportError, ExportReader, KnownRevisions, is_export};
-use crate::host::CliResult;
-use crate::input::runner::LoadedInputs;
+use crate::runner::LoadedInputs;
 
 /// Fails if a file has a failure `Status` in place of objects. Files that the command validates are
 /// exempt, because it accounts for each of their documents.

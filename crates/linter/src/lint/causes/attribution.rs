@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
+use cpcap_base::finding::{CauseKey, Finding, SubjectId};
+use cpcap_base::source::{FileId, Place};
+
 use super::objects::Objects;
-use crate::base::finding::{CauseKey, Finding, SubjectId};
-use crate::base::source::{FileId, Place};
 
 /// What a repair can share with a finding that it removes.
 #[derive(PartialEq, Eq, Hash)]

@@ -1,6 +1,6 @@
 //! Decides how many trials one run gets from the command's budget.
 
-use crate::linter::lint::search_budget::{SearchBudget, TRIAL_BYTES};
+use crate::lint::search_budget::{SearchBudget, TRIAL_BYTES};
 /// Wording a finding takes about as long as linting this many bytes.
 const FINDING_BYTES: usize = 4 << 10;
 /// The number of trials for a very large input, and for a small one.

@@ -1,16 +1,16 @@
 //! Proposes repairs that add a missing field, or move one that is in the wrong place.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Edit, ErrorType, Finding, Repair};
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+use cpcap_edit::{SourceLayout, remove_field};
+use cpcap_gardener::capability::ARCHITECTURE;
 use serde_json::{Value, json};
 
 use super::proposal::{Basis, Proposal};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Edit, ErrorType, Finding, Repair};
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
-use crate::edit::{SourceLayout, remove_field};
-use crate::gardener::capability::ARCHITECTURE;
 
 /// The maximum number of values that are tried for one field.
 const MAX_VALUES: usize = 3;

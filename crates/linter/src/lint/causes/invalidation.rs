@@ -1,20 +1,19 @@
 //! Finds the consequences of an error that has no repair, by the entries that it invalidates.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::profile_errors::{EntryName, ErrorScope, ImagePart};
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep, element};
+use cpcap_base::yaml::NodeValue;
+
 use super::fields::MissingField;
 use super::proposal::is_structural;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::profile_errors::{EntryName, ErrorScope, ImagePart};
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::base::yaml::NodeValue;
-use crate::linter::lint::relative_path;
-use crate::linter::rules::selection::{machine_type_without_image, unreachable_flavor};
-use crate::linter::rules::shoot::{
-    no_artifact, no_default_image, unknown_profile, zone_without_subnet,
-};
-use crate::linter::rules::{Invalidation, find_invalidation, provider};
+use crate::lint::relative_path;
+use crate::rules::selection::{machine_type_without_image, unreachable_flavor};
+use crate::rules::shoot::{no_artifact, no_default_image, unknown_profile, zone_without_subnet};
+use crate::rules::{Invalidation, find_invalidation, provider};
 
 /// What an error in a profile leaves unknown.
 pub(super) enum Damage {

@@ -22,6 +22,13 @@ mod unmapped_images;
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::Snapshot;
+use cpcap_base::finding::{Finding, FindingCause, Severity, SubjectId};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+
 use self::budget::Budget;
 use self::fields::{MissingField, move_field};
 use self::invalidation::{Damage, find_lookup};
@@ -33,19 +40,13 @@ use self::trial::Identity;
 use self::unknown_keys::{AbsentField, UnknownKey};
 use self::unmapped_images::ImageEntry;
 use super::SearchBudget;
-use crate::analysis::Snapshot;
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::{Finding, FindingCause, Severity, SubjectId};
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::shoot::invalid_provider_config;
+use crate::rules::schema::wrong_type;
+use crate::rules::shoot::invalid_provider_config;
 
 pub(super) use proposal::{find_suggestion, is_structural};
-pub(crate) use rule_pairs::link_by_rule_pairs;
+pub use rule_pairs::link_by_rule_pairs;
 pub(super) use trial::Relint;
-pub(crate) use trial::apply_repairs;
+pub use trial::apply_repairs;
 
 /// The maximum number of findings for which one stage searches the whole input.
 const MAX_SEARCHES: usize = 32;

@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, SubjectId};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, SubjectId};
 
 pub(super) struct Objects<'s, 'a> {
     snapshot: &'s Snapshot<'a>,

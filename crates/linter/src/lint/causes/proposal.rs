@@ -1,10 +1,11 @@
 //! A repair that is worth a trial.
 
-use crate::base::finding::{Finding, Origin, Repair, Severity};
-use crate::base::source::{Place, Sources, Span};
-use crate::edit::is_simple_name;
-use crate::edit::patch::spans_conflict;
-use crate::linter::rules;
+use cpcap_base::finding::{Finding, Origin, Repair, Severity};
+use cpcap_base::source::{Place, Sources, Span};
+use cpcap_edit::is_simple_name;
+use cpcap_edit::patch::spans_conflict;
+
+use crate::rules;
 
 #[derive(Clone)]
 pub(super) struct Proposal {

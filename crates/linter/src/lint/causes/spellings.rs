@@ -6,14 +6,14 @@
 use std::cell::OnceCell;
 use std::collections::HashMap;
 
-use super::proposal::{Basis, Proposal, find_suggestion, read_name};
-use crate::analysis::Snapshot;
+use cpcap_analysis::Snapshot;
 
-use crate::base::finding::{Finding, Repair};
-use crate::base::model::spelling::{Typo, WordIndex, classify_typo};
-use crate::base::source::Place;
-use crate::base::yaml::NodeKind;
-use crate::edit::replace_name;
+use super::proposal::{Basis, Proposal, find_suggestion, read_name};
+use cpcap_base::finding::{Finding, Repair};
+use cpcap_base::model::spelling::{Typo, WordIndex, classify_typo};
+use cpcap_base::source::Place;
+use cpcap_base::yaml::NodeKind;
+use cpcap_edit::replace_name;
 
 /// A key or value in the input.
 #[derive(Clone, Copy)]

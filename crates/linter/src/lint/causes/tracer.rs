@@ -7,13 +7,14 @@ use super::budget::Budget;
 use super::objects::Objects;
 use super::proposal::{Basis, Proposal, read_name};
 
+use cpcap_base::finding::{CauseKey, Finding, FindingCause, Label, Repair, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Place, Sources};
+
 use super::trial::{Identity, Relint, Trial};
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::{CauseKey, Finding, FindingCause, Label, Repair, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place, Sources};
-use crate::linter::rules::{self, Rule};
+use crate::rules::{self, Rule};
 
 /// More repairs of one kind than this share a trial.
 const MAX_SEPARATE: usize = 3;
@@ -352,7 +353,7 @@ impl<'a, 'o> Tracer<'a, 'o> {
 
     fn collect_removed_keys(&self, trial: &Trial) -> HashSet<CauseKey<'_>> {
         let removed = self.findings.iter().filter(|finding| trial.has_removed(finding));
-        removed.map(crate::base::finding::Finding::key).collect()
+        removed.map(cpcap_base::finding::Finding::key).collect()
     }
 
     fn accept(&mut self, proposal: Proposal, removed: &[usize]) {

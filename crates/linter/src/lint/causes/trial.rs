@@ -4,16 +4,16 @@ use std::collections::{BTreeMap, HashMap};
 use std::hash::Hash;
 use std::sync::Arc;
 
-use crate::base::finding::{Edit, Finding, Repair, Severity, Subject};
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place, Sources};
-use crate::edit::patch::Patch;
+use cpcap_base::finding::{Edit, Finding, Repair, Severity, Subject};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_edit::patch::Patch;
 
 /// Returns all findings of a run in which some files have other contents.
-pub(in crate::linter::lint) type Relint<'a> = &'a dyn Fn(&Sources, &[FileId]) -> Vec<Finding>;
+pub(in crate::lint) type Relint<'a> = &'a dyn Fn(&Sources, &[FileId]) -> Vec<Finding>;
 
 /// What identifies a finding in another run.
-pub(in crate::linter::lint) struct Identity {
+pub(in crate::lint) struct Identity {
     rule: &'static str,
     severity: Severity,
     subject: Arc<Subject>,
@@ -23,7 +23,7 @@ pub(in crate::linter::lint) struct Identity {
 }
 
 impl Identity {
-    pub(in crate::linter::lint) fn new(finding: &Finding) -> Self {
+    pub(in crate::lint) fn new(finding: &Finding) -> Self {
         Self {
             rule: finding.rule,
             severity: finding.severity,
@@ -110,7 +110,7 @@ impl Trial {
 }
 
 /// Returns the repaired files, and the patch of each. Returns `None` if the repairs conflict.
-pub(crate) fn apply_repairs<'r>(
+pub fn apply_repairs<'r>(
     sources: &Sources,
     repairs: &[&'r Repair],
 ) -> Option<(Sources, BTreeMap<FileId, Patch<'r>>)> {

@@ -3,22 +3,23 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, Repair, Severity};
+use cpcap_base::model::likeness::{are_similar, can_hold, is_typical_value};
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::schema::{Field, Omit, Type};
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::yaml::{MappingEntry, NodeId};
+use cpcap_edit::rename_key;
+use cpcap_gardener::field_support::{DecodedSection, join_advice};
+use cpcap_gardener::release_fields::find_field_change;
+use cpcap_gardener::unknown_fields::list_sections;
+
 use super::invalidation::find_marked_path;
 use super::proposal::{Basis, Proposal};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Repair, Severity};
-use crate::base::model::likeness::{are_similar, can_hold, is_typical_value};
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema::{Field, Omit, Type};
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::sort::StableSort as _;
-use crate::base::yaml::{MappingEntry, NodeId};
-use crate::edit::rename_key;
-use crate::gardener::field_support::{DecodedSection, join_advice};
-use crate::gardener::release_fields::find_field_change;
-use crate::gardener::unknown_fields::list_sections;
-use crate::linter::rules::schema::{misplaced_field, unknown_field};
-use crate::linter::rules::shoot::invalid_provider_config;
+use crate::rules::schema::{misplaced_field, unknown_field};
+use crate::rules::shoot::invalid_provider_config;
 
 /// A key that the schema of its map lacks.
 pub(super) struct UnknownKey<'a> {

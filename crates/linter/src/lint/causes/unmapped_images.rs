@@ -1,15 +1,16 @@
 //! Finds the worker pools that fail because of a provider image that their profile is rejected for.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::{FieldPath, element};
+use cpcap_gardener::capability::ARCHITECTURE;
+
 use super::invalidation::{find_empty_list, find_machine_type, find_marked_path, find_pool};
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::{FieldPath, element};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::lint::relative_path;
-use crate::linter::rules::provider::unmapped_flavor;
-use crate::linter::rules::shoot::no_artifact;
-use crate::linter::rules::{Invalidation, find_invalidation};
+use crate::lint::relative_path;
+use crate::rules::provider::unmapped_flavor;
+use crate::rules::shoot::no_artifact;
+use crate::rules::{Invalidation, find_invalidation};
 
 /// An image, one of its versions, or one architecture of a version.
 pub(super) struct ImageEntry<'a> {

@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::{DecodedObject, Landscape};
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+
 use super::kinds::NameKind;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::model::shape::ShapeKind;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// The lists whose entries need a name or a version.
 const NAMED_LISTS: [&str; 7] = [

@@ -1,8 +1,8 @@
 //! Says what a name stands for, from the field that refers to it.
 
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::gardener::provider;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use cpcap_gardener::provider;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum NameKind {

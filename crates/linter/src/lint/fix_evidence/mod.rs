@@ -9,14 +9,15 @@ mod sides;
 
 use std::collections::HashMap;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, NameCandidate};
+use cpcap_base::model::path::FieldPath;
+
 use self::definitions::{find_definition, hides_section};
 use self::kinds::NameKind;
 use self::sides::NameUses;
 use super::causes::{find_suggestion, is_structural};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, NameCandidate};
-use crate::base::model::path::FieldPath;
 
 /// Sets the fix of each finding.
 pub(super) fn decide_fixes(findings: &mut [Finding], snapshot: &Snapshot<'_>) {

@@ -2,14 +2,15 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_base::finding::NameCandidate;
+use cpcap_base::model::spelling::{Typo, WordIndex, classify_typo};
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+
 use super::definitions::Definition;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::base::finding::NameCandidate;
-use crate::base::model::spelling::{Typo, WordIndex, classify_typo};
-use crate::base::model::version::Version;
-use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// How often the names of the candidates occur.
 #[derive(Default)]

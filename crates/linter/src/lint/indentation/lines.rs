@@ -3,9 +3,10 @@
 use std::collections::HashSet;
 use std::ops::Range;
 
-use crate::base::finding::Edit;
-use crate::base::source::Span;
-use crate::linter::lint::search_budget::Shift;
+use cpcap_base::finding::Edit;
+use cpcap_base::source::Span;
+
+use crate::lint::search_budget::Shift;
 
 pub(super) const DASH: &str = "- ";
 

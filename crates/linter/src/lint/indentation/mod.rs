@@ -13,22 +13,24 @@ mod structure;
 
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::finding::{Finding, Label, Repair, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_base::source::{FileId, Place};
+use cpcap_base::yaml::YamlDocument;
+
 use self::lines::{Line, Lines};
 use self::punctuation::{explain_missing_dashes, explain_missing_spaces};
 use self::search::{Correction, Search};
 use self::slips::{explain_decoding_errors, explain_syntax_error};
 use self::split_entries::{explain_split_entries, may_be_split};
 use super::SearchBudget;
-use crate::analysis::landscape::ParsedFile;
-use crate::analysis::messages::{group_by_key, pluralize};
-use crate::base::finding::{Finding, Label, Repair, Severity};
-use crate::base::message::Message;
-use crate::base::source::{FileId, Place};
-use crate::base::yaml::YamlDocument;
-use crate::linter::rules::provider::unwrapped_flavor;
-use crate::linter::rules::schema::{misplaced_field, renamed_field, unknown_field, wrong_type};
-use crate::linter::rules::shoot::invalid_provider_config;
-use crate::linter::rules::yaml::{duplicate_key, ignored_content, syntax_error};
+use crate::rules::provider::unwrapped_flavor;
+use crate::rules::schema::{misplaced_field, renamed_field, unknown_field, wrong_type};
+use crate::rules::shoot::invalid_provider_config;
+use crate::rules::yaml::{duplicate_key, ignored_content, syntax_error};
 
 /// The maximum number of problems in one document for which a shift is searched.
 const MAX_SEARCHES: usize = 4;
@@ -65,7 +67,7 @@ impl Symptom {
 }
 
 /// Rewords the findings that wrong indentation explains, and gives them a repair.
-pub(crate) fn explain_indentation<'f, 's: 'f>(
+pub fn explain_indentation<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     budget: &SearchBudget,

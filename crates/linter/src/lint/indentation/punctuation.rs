@@ -1,11 +1,12 @@
 //! Finds the forgotten dashes and spaces that would otherwise look like wrong indentation.
 
+use cpcap_base::finding::{Edit, Finding, Repair};
+use cpcap_base::source::Span;
+
 use super::lines::{DASH, Line, Lines};
 use super::{Symptom, move_to_line};
-use crate::base::finding::{Edit, Finding, Repair};
-use crate::base::source::Span;
-use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::yaml::duplicate_key;
+use crate::rules::schema::wrong_type;
+use crate::rules::yaml::duplicate_key;
 
 /// Gives a repair to each finding that a missing dash explains, and adds that dash to `lines`.
 pub(super) fn explain_missing_dashes(findings: &mut [&mut Finding], lines: &mut Lines<'_>) {

@@ -2,11 +2,12 @@
 
 use std::collections::VecDeque;
 
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+
 use super::lines::{Line, Lines};
 use super::structure::Structure;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::linter::lint::search_budget::{SearchBudget, Shift};
+use crate::lint::search_budget::{SearchBudget, Shift};
 
 /// The distances that are tried, most common first.
 const DISTANCES: [isize; 8] = [2, -2, 1, -1, 4, -4, 3, -3];

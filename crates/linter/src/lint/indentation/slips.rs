@@ -2,15 +2,16 @@
 //!
 //! Most of these are still valid YAML, so the parser stops only at a later line, or not at all.
 
+use cpcap_base::finding::{Edit, Finding, Repair};
+use cpcap_base::source::Span;
+
 use super::lines::{DASH, Line, Lines};
 use super::search::NEAR_LINES;
 use super::structure::Structure;
 use super::{MAX_SEARCHES, Symptom, move_to_line};
-use crate::base::finding::{Edit, Finding, Repair};
-use crate::base::source::Span;
-use crate::linter::lint::SearchBudget;
-use crate::linter::rules::schema::misplaced_field;
-use crate::linter::rules::shoot::invalid_provider_config;
+use crate::lint::SearchBudget;
+use crate::rules::schema::misplaced_field;
+use crate::rules::shoot::invalid_provider_config;
 
 struct Slip {
     span: Span,

@@ -5,13 +5,14 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::finding::{Edit, ErrorType, Finding, Origin, Repair, Severity};
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{Place, Span};
+use cpcap_base::yaml::{NodeId, Tree};
+
 use super::{Files, Symptom};
-use crate::base::finding::{Edit, ErrorType, Finding, Origin, Repair, Severity};
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::sort::StableSort as _;
-use crate::base::source::{Place, Span};
-use crate::base::yaml::{NodeId, Tree};
-use crate::linter::rules::provider::overwritten_flavors;
+use crate::rules::provider::overwritten_flavors;
 
 const NAME_KEYS: [&str; 2] = ["name", "version"];
 

@@ -1,15 +1,16 @@
 //! Reads a document again after a shift, and finds what is still wrong with its structure.
 
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::{DocumentContent, classify_document};
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::schema::Shape;
+use cpcap_base::model::shape::{self, ShapeKind};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{self, ProblemKind};
+use cpcap_gardener::field_support::DecodedSection;
+use cpcap_gardener::unknown_fields::list_sections;
+
 use super::lines::Lines;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{DocumentContent, classify_document};
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema::Shape;
-use crate::base::model::shape::{self, ShapeKind};
-use crate::base::source::Span;
-use crate::base::yaml::{self, ProblemKind};
-use crate::gardener::field_support::DecodedSection;
-use crate::gardener::unknown_fields::list_sections;
 
 /// The problems of a document, as indices of its lines.
 #[derive(Clone, Default)]

@@ -7,24 +7,25 @@ mod whole_merge_tests;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::parents::{ParentIndex, ParentMatch, as_namespaced};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::finding::{self, Finding, Origin, Severity};
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::source::{FileId, Place, Span};
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::merge::{DroppedVersions, PreviousState};
+
 use super::provider::{self, add_previews};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::first_unreadable_field;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::{ParentIndex, ParentMatch, as_namespaced};
-use crate::base::config::{Operation, Settings};
-use crate::base::finding::{self, Finding, Origin, Severity};
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::source::{FileId, Place, Span};
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::matching::Matcher;
-use crate::gardener::merge::{DroppedVersions, PreviousState};
-use crate::linter::lint::decisions::Purpose;
-use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
-use crate::linter::rules::namespaced::overrides;
-use crate::linter::rules::namespaced::view::{MergeResults, StoredNamespaced};
-use crate::linter::rules::{
+use crate::lint::decisions::Purpose;
+use crate::rules::namespaced::invalid_overrides::InvalidOverrides;
+use crate::rules::namespaced::overrides;
+use crate::rules::namespaced::view::{MergeResults, StoredNamespaced};
+use crate::rules::{
     self, AdmissionView, NamespacedView, ParentContext, ProfileView, Rule, RuleCheck, ValidatedPart,
 };
 

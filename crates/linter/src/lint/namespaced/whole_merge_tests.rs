@@ -1,18 +1,18 @@
 //! A project that shares the work on its parent gets the answers and findings of the whole merge.
 
+use cpcap_analysis::landscape::{InputFile, Landscape, parse_files};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::parents::{MergedChild, ParentIndex, as_namespaced};
+use cpcap_base::config::{ProviderRules, Settings};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Source, Sources};
+use cpcap_gardener::capability::architecture;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::merge;
 use fastrand::Rng;
 
 use super::{ValidationMode, validate_in_stages};
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::parents::{MergedChild, ParentIndex, as_namespaced};
-use crate::base::config::{ProviderRules, Settings};
-use crate::base::model::time::Time;
-use crate::base::source::{Source, Sources};
-use crate::gardener::capability::architecture;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::Matcher;
-use crate::gardener::merge;
 
 const MACHINE_TYPES: &[&str] = &[
     "Standard_A4_v2",

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_base::model::url::GoUrl;
+use cpcap_base::release::GardenerRelease;
+
 use super::field::FieldType::{Any, Bool, List, Object, Text};
 use super::field::{ConfigField, ConfigProblem, FieldType, has_error};
-use crate::analysis::messages::quoted;
-use crate::analysis::neighbors::object::InputObject;
-use crate::base::model::url::GoUrl;
-use crate::base::release::GardenerRelease;
 
 const ISSUER: &str = "spec.kubernetes.kubeAPIServer.serviceAccountConfig.issuer";
 const ACCEPTED_ISSUERS: &str = "spec.kubernetes.kubeAPIServer.serviceAccountConfig.acceptedIssuers";

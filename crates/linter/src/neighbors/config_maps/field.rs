@@ -2,13 +2,13 @@
 
 use std::fmt::Display;
 
-use crate::analysis::messages::{quoted, quoted_list};
-use crate::analysis::neighbors::object::has_placeholder;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::near;
-use crate::base::source::Span;
-use crate::base::yaml::NodeValue;
+use cpcap_analysis::messages::{quoted, quoted_list};
+use cpcap_analysis::neighbors::object::has_placeholder;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::spelling::near;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeValue;
 
 pub(super) struct ConfigProblem {
     pub span: Span,

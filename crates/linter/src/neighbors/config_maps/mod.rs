@@ -4,17 +4,19 @@ mod audit;
 mod authentication;
 mod field;
 
+use cpcap_analysis::messages::{quoted, quoted_list};
+use cpcap_analysis::neighbors::object::{CONFIG_MAP, InputObject, has_placeholder};
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{self, NodeValue, ProblemKind};
+
 use super::{NeighborCheck, report_in};
-use crate::analysis::messages::{group_by_key, quoted, quoted_list};
-use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, has_placeholder};
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::base::yaml::{self, NodeValue, ProblemKind};
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::invalid_config_map::RULE;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::invalid_config_map::RULE;
 
 use authentication::ShootSettings;
 use field::{ConfigField, ConfigProblem};

@@ -1,8 +1,9 @@
 //! Architecture helpers shared by several rules.
 
-use crate::base::hardware_words::PROCESSOR;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
-use crate::linter::rules::messages;
+use cpcap_base::hardware_words::PROCESSOR;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
+
+use crate::rules::messages;
 
 /// Whether Gardener knows the architecture.
 pub(super) fn is_known(architecture: &str) -> bool {
@@ -10,7 +11,7 @@ pub(super) fn is_known(architecture: &str) -> bool {
 }
 
 /// The architecture that was most likely meant.
-pub(in crate::linter::rules) fn suggest_architecture(text: &str) -> Option<&'static str> {
+pub(in crate::rules) fn suggest_architecture(text: &str) -> Option<&'static str> {
     PROCESSOR
         .suggest_value(text)
         .filter(|value| *value != text)

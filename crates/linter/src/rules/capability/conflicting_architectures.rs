@@ -1,9 +1,10 @@
 use std::collections::BTreeSet;
 
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/conflicting-architectures",

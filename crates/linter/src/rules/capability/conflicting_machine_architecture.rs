@@ -1,10 +1,11 @@
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::edit::replace_name;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
+use cpcap_edit::replace_name;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/conflicting-machine-architecture",

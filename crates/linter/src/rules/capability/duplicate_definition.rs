@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::cloudprofile::duplicates::{self, DuplicateName};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::cloudprofile::duplicates::{self, DuplicateName};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 rule! {
     name: "capability/duplicate-definition",

@@ -1,8 +1,9 @@
-use crate::base::model::cloudprofile::Capability;
-use crate::base::model::path::Path;
-use crate::edit::remove_entry_at;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::model::path::Path;
+use cpcap_edit::remove_entry_at;
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/empty-value-list",

@@ -1,7 +1,8 @@
 use std::collections::BTreeSet;
 
-use crate::gardener::capability::architecture;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_gardener::capability::architecture;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/incomplete-architectures",

@@ -1,8 +1,9 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::name::unprefixed_fault;
-use crate::base::model::path::Path;
-use crate::gardener::capability::Definition;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::name::unprefixed_fault;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::Definition;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 rule! {
     name: "capability/malformed-definition",

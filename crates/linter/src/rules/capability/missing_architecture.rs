@@ -1,8 +1,9 @@
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::capability::depend_on_unnamed_definition;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::capability::depend_on_unnamed_definition;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
 rule! {
     name: "capability/missing-architecture",

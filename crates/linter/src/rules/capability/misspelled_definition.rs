@@ -1,14 +1,15 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::near_miss;
-use crate::edit::replace_name;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::spelling::near_miss;
+use cpcap_edit::replace_name;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule! {
     name: "capability/misspelled-definition",

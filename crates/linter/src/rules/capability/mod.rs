@@ -25,9 +25,10 @@ pub(crate) mod unregistered_value;
 pub(super) mod unsupported_architecture;
 pub(crate) mod unsupported_legacy_architecture;
 
-use crate::base::config::Settings;
-use crate::gardener::capability::worker::{self, WorkerCapability};
-use crate::linter::rules::{FieldDependencies, FindingBuilder, ProfileView, paths};
+use cpcap_base::config::Settings;
+use cpcap_gardener::capability::worker::{self, WorkerCapability};
+
+use crate::rules::{FieldDependencies, FindingBuilder, ProfileView, paths};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec.machineCapabilities"]);

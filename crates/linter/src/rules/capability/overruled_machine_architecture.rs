@@ -1,6 +1,7 @@
-use crate::base::message::Message;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/overruled-machine-architecture",

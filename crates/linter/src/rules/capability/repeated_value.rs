@@ -1,7 +1,8 @@
 use std::collections::HashMap;
 
-use crate::edit::remove_list_item;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
+use cpcap_edit::remove_list_item;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 rule! {
     name: "capability/repeated-value",

@@ -1,14 +1,15 @@
 use std::collections::BTreeMap;
 
-use crate::base::finding::{Edit, ErrorType};
-use crate::base::model::cloudprofile::Capability;
-use crate::base::release::Behavior;
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Tree};
-use crate::edit::replace_name;
-use crate::gardener::capability::{RESERVED_PREFIX as PREFIX, worker};
-use crate::linter::rules::capability::worker_capability;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, paths, walk};
+use cpcap_base::finding::{Edit, ErrorType};
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::release::Behavior;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, Tree};
+use cpcap_edit::replace_name;
+use cpcap_gardener::capability::{RESERVED_PREFIX as PREFIX, worker};
+
+use crate::rules::capability::worker_capability;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, paths, walk};
 
 rule! {
     name: "capability/reserved-name",

@@ -1,9 +1,10 @@
-use crate::base::finding::Edit;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::MachineType;
-use crate::edit::{insert_entry_after, is_simple_name};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::finding::Edit;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_edit::{insert_entry_after, is_simple_name};
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/undeclared-machine-architecture",

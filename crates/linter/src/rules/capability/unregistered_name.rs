@@ -1,17 +1,18 @@
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::Capability;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::release::Behavior;
-use crate::edit::replace_name;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, RESERVED_PREFIX};
-use crate::gardener::provider::azure::NETWORKING;
-use crate::linter::rules::capability::misspelled_definition::Misspellings;
-use crate::linter::rules::capability::{
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::release::Behavior;
+use cpcap_edit::replace_name;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, RESERVED_PREFIX};
+use cpcap_gardener::provider::azure::NETWORKING;
+
+use crate::rules::capability::misspelled_definition::Misspellings;
+use crate::rules::capability::{
     depend_on_unnamed_definition, suggest_worker_preview, worker_capability, worker_names,
 };
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "capability/unregistered-name",

@@ -1,16 +1,15 @@
 use std::collections::BTreeSet;
 
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::Capability;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::capability::{ARCHITECTURE, Definition};
-use crate::linter::rules::capability::misspelled_definition::Misspellings;
-use crate::linter::rules::capability::{architecture, worker_capability};
-use crate::linter::rules::{
-    FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, messages, walk,
-};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::{ARCHITECTURE, Definition};
+
+use crate::rules::capability::misspelled_definition::Misspellings;
+use crate::rules::capability::{architecture, worker_capability};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, messages, walk};
 
 rule! {
     name: "capability/unregistered-value",

@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
 use super::architecture;
 

@@ -1,9 +1,10 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::{MachineImageVersion, MachineType};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
 use super::architecture;
 

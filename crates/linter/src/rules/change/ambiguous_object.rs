@@ -1,6 +1,7 @@
-use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
-use crate::base::message::Message;
-use crate::linter::rules::{FindingBuilder, Reporter, messages};
+use cpcap_analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
+use cpcap_base::message::Message;
+
+use crate::rules::{FindingBuilder, Reporter, messages};
 
 rule! {
     name: "change/ambiguous-object",

@@ -1,9 +1,10 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::source::units::ApplyUnit;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::source::units::ApplyUnit;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/apply-order",
@@ -29,7 +30,7 @@ pub(super) fn describe_steps(steps: &[Vec<&DecodedObject<'_>>]) -> String {
 }
 
 /// Reports the `steps` of a change on `dependent`, the first object that cannot be applied first.
-pub(crate) fn report(
+pub fn report(
     dependent: &DecodedObject<'_>,
     steps: &[Vec<&DecodedObject<'_>>],
     needs_second_pass: bool,
@@ -53,7 +54,7 @@ pub(crate) fn report(
 }
 
 /// Reports an object that the old profile admits and the new profile rejects.
-pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "{} is accepted with the old profile, but not with the new one",
         messages::describe_object(item)
@@ -67,7 +68,7 @@ pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Find
 
 /// Reports an object that needs a part of the change which waits for it, for the given `reason`.
 /// Without a `rejection`, that part is its profile.
-pub(crate) fn report_deadlock(
+pub fn report_deadlock(
     item: &DecodedObject<'_>,
     rejection: Option<&Finding>,
     reason: &str,
@@ -91,7 +92,7 @@ pub(crate) fn report_deadlock(
 }
 
 /// Reports an object whose unit never starts, because it is or waits for `unit`.
-pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Finding>) {
+pub fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Finding>) {
     let message = format!(
         "this object is never applied, because the dependencies of {} form a cycle",
         unit.id

@@ -1,9 +1,10 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::gardener::apply::PopulatedField;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::finding::Finding;
+use cpcap_base::message::Message;
+use cpcap_gardener::apply::PopulatedField;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/assumed-default",
@@ -18,7 +19,7 @@ rule! {
 }
 
 /// Reports that `value`, which the change adds or removes, is taken to be the field's default.
-pub(crate) fn report(
+pub fn report(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     value: &str,

@@ -1,9 +1,10 @@
-use crate::analysis::messages::quoted;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::path::FieldPath;
-use crate::gardener::node_setup::BootDisk;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::node_setup::BootDisk;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/boot-disk-changed",
@@ -17,7 +18,7 @@ rule! {
 }
 
 /// `position` is that of `new` in the manifest's `spec.machineTypes`.
-pub(crate) fn check(
+pub fn check(
     provider: &str,
     old: &MachineType<'_>,
     new: &MachineType<'_>,

@@ -1,8 +1,9 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_base::finding::Finding;
+use cpcap_base::message::Message;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/circular-dependency",
@@ -17,7 +18,7 @@ rule! {
 }
 
 /// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
-pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
+pub fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
     let message = Message::new("this change cannot be applied in any order").append(format!(
         ", because the updates to {} and to the objects that use it depend on each other",
         messages::describe_object(profile)

@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::base::release::Behavior;
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::release::Behavior;
+
+use crate::rules::{FindingBuilder, Reporter, ShootView};
 
 rule! {
     name: "change/discarded-image-config",

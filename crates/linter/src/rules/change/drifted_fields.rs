@@ -1,21 +1,21 @@
 //! The findings of `change/version-drift` about fields other than versions.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::messages::values::format_flow;
+use cpcap_base::finding::{Edit, Finding};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::NodeId;
+use cpcap_edit::{find_owner, remove_among, replace_field};
+use cpcap_gardener::apply::controller_edits::ControllerEdit;
 use serde_json::Value as Json;
 
 use super::version_drift::RULE;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::analysis::messages::values::format_flow;
-use crate::base::finding::{Edit, Finding};
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeId;
-use crate::edit::{find_owner, remove_among, replace_field};
-use crate::gardener::apply::controller_edits::ControllerEdit;
-use crate::linter::rules::FindingBuilder;
+use crate::rules::FindingBuilder;
 
 /// Reports a field that Gardener has changed. Returns the help, which also holds for its rejections.
 /// `removed` has all the fields that Gardener has removed from the Shoot.
-pub(crate) fn report(
+pub fn report(
     shoot: &DecodedObject<'_>,
     edit: &ControllerEdit,
     removed: &[&FieldPath],

@@ -1,8 +1,7 @@
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::linter::rules::{
-    FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
-};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::CloudProfile;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk};
 
 rule! {
     name: "change/dropped-vocabulary",

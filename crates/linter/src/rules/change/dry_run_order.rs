@@ -1,9 +1,10 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::apply_order::describe_steps;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_base::finding::Finding;
+use cpcap_base::message::Message;
+
+use crate::rules::FindingBuilder;
+use crate::rules::change::apply_order::describe_steps;
 
 rule! {
     name: "change/dry-run-order",
@@ -16,11 +17,11 @@ rule! {
     check: Apply,
 }
 
-pub(crate) const CAUSE: &str =
+pub const CAUSE: &str =
     "the change must be split, because Flux dry-runs every object before it applies any";
 
 /// Advises to merge each of `steps` separately.
-pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
+pub fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
     format!(
         "split the change into {} pull requests, and merge each after the previous one has been \
          applied: {}",
@@ -30,7 +31,7 @@ pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
 }
 
 /// Reports an object whose dry run fails with `rejection`, or because its profile is new.
-pub(crate) fn report(
+pub fn report(
     item: &DecodedObject<'_>,
     rejection: Option<&Finding>,
     help: &str,

@@ -1,9 +1,10 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::path::FieldPath;
-use crate::gardener::apply::field_at;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::apply::field_at;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/exported-metadata",
@@ -18,7 +19,7 @@ rule! {
 }
 
 /// `export` is the stored object, if it was supplied. `is_new` says that none exists.
-pub(crate) fn report(
+pub fn report(
     manifest: &DecodedObject<'_>,
     export: Option<&DecodedObject<'_>>,
     is_new: bool,

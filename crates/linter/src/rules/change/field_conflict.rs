@@ -1,13 +1,14 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema::{self, Omit};
-use crate::base::model::version::Version;
-use crate::gardener::apply::{FieldConflict, VersionField, find_conflicts};
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::schema::{self, Omit};
+use cpcap_base::model::version::Version;
+use cpcap_gardener::apply::{FieldConflict, VersionField, find_conflicts};
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/field-conflict",
@@ -20,7 +21,7 @@ rule! {
     check: Apply,
 }
 
-pub(crate) fn report(
+pub fn report(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &str,
@@ -49,7 +50,7 @@ pub(crate) fn report(
 
 /// Reports the conflicts that the `managedFields` of `stored` show. The versions of a Shoot are left
 /// to [`report`], which also works without them.
-pub(crate) fn report_owned_fields(
+pub fn report_owned_fields(
     manifest: &DecodedObject<'_>,
     stored: Cursor<'_>,
     out: &mut Vec<Finding>,

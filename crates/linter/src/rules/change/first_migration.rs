@@ -1,6 +1,4 @@
-use crate::linter::rules::{
-    FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
-};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk};
 
 rule! {
     name: "change/first-migration",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::binding_updates::check_binding_edits`].
+//! Decided by [`crate::neighbors::binding_updates::check_binding_edits`].
 
 rule! {
     name: "change/immutable-binding",

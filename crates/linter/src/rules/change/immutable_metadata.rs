@@ -1,7 +1,8 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, paths};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter, messages, paths};
 
 rule! {
     name: "change/immutable-metadata",

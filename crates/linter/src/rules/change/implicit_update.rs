@@ -1,8 +1,9 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{self, quoted};
-use crate::base::finding::Finding;
-use crate::gardener::apply::VersionField;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{self, quoted};
+use cpcap_base::finding::Finding;
+use cpcap_gardener::apply::VersionField;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/implicit-update",
@@ -16,7 +17,7 @@ rule! {
     check: Apply,
 }
 
-pub(crate) fn report(
+pub fn report(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     [stored, resolved]: [&str; 2],
@@ -37,7 +38,7 @@ pub(crate) fn report(
 }
 
 /// Explains the errors at a partial version that the manifest has not changed.
-pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Finding]) {
+pub fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Finding]) {
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(

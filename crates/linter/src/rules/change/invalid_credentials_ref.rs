@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::credentials_refs::check_credentials_refs`].
+//! Decided by [`crate::neighbors::credentials_refs::check_credentials_refs`].
 
 rule! {
     name: "change/invalid-credentials-ref",

@@ -1,8 +1,9 @@
-use crate::analysis::uses::in_use::ConflictingChange;
-use crate::base::message::Message;
-use crate::base::release::Behavior;
-use crate::linter::rules::change::users;
-use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter};
+use cpcap_analysis::uses::in_use::ConflictingChange;
+use cpcap_base::message::Message;
+use cpcap_base::release::Behavior;
+
+use crate::rules::change::users;
+use crate::rules::{FindingBuilder, ReferencesView, Reporter};
 
 rule! {
     name: "change/limit-below-nodes",

@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
 
 rule! {
     name: "change/lowered-node-limit",

@@ -1,14 +1,15 @@
 use std::collections::HashMap;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use cpcap_base::finding::{ErrorType, Finding};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+
 use super::users;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::finding::{ErrorType, Finding};
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
 
 rule! {
     name: "change/made-unavailable",

@@ -1,7 +1,8 @@
-use crate::analysis::uses::in_use::ConflictingChange;
-use crate::base::message::Message;
-use crate::linter::rules::change::users;
-use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
+use cpcap_analysis::uses::in_use::ConflictingChange;
+use cpcap_base::message::Message;
+
+use crate::rules::change::users;
+use crate::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
 rule! {
     name: "change/pool-version-in-use",

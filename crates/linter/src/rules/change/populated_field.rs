@@ -1,16 +1,17 @@
 //! Rejections that follow from the values that Gardener writes into a running Shoot.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::base::finding::{ErrorType, Finding};
-use crate::base::message::Message;
-use crate::base::secrets::{ManifestText, ValueContext};
-use crate::gardener::apply::{PopulatedField, Populator};
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::immutable_field::RULE;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::finding::{ErrorType, Finding};
+use cpcap_base::message::Message;
+use cpcap_base::secrets::{ManifestText, ValueContext};
+use cpcap_gardener::apply::{PopulatedField, Populator};
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::immutable_field::RULE;
 
 /// Reports the removal of a field that the API server does not fill with `stored` again.
-pub(crate) fn report_removal(
+pub fn report_removal(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     stored: &str,
@@ -40,7 +41,7 @@ pub(crate) fn report_removal(
 }
 
 /// Reports a first value for a field that the API server has filled with another one.
-pub(crate) fn report_replacement(
+pub fn report_replacement(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     out: &mut Vec<Finding>,

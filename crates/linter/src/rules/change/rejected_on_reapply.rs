@@ -1,6 +1,7 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Finding;
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Finding;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/rejected-on-reapply",
@@ -13,7 +14,7 @@ rule! {
     check: Apply,
 }
 
-pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
+pub fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
     let message = format!(
         "this update is accepted, but applying the same manifest again will fail. The second \
          apply reports: {}",

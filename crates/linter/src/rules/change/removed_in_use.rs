@@ -1,15 +1,16 @@
 use std::collections::BTreeSet;
 
-use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::release::Behavior;
-use crate::base::source::Span;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::change::users;
-use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
+use cpcap_analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::release::Behavior;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::change::users;
+use crate::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
 rule! {
     name: "change/removed-in-use",

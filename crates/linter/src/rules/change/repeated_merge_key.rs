@@ -1,12 +1,13 @@
 use std::collections::HashSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::gardener::apply::{RepeatedKey, repeated_keys};
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_gardener::apply::{RepeatedKey, repeated_keys};
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/repeated-merge-key",
@@ -46,7 +47,7 @@ const MERGED: &str =
     "a client-side update merges the two entries, and server-side apply rejects the manifest";
 
 /// Replaces the duplicate errors of a client-side update, which validation never sees.
-pub(crate) fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Finding>) {
+pub fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Finding>) {
     let is_duplicate = |finding: &Finding| finding.error_type == Some(ErrorType::Duplicate);
     if !findings.iter().any(is_duplicate) {
         return;

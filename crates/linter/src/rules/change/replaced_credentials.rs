@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::binding_updates::check_binding_moves`].
+//! Decided by [`crate::neighbors::binding_updates::check_binding_moves`].
 
 rule! {
     name: "change/replaced-credentials",

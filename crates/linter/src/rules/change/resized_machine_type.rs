@@ -1,16 +1,17 @@
-use crate::analysis::messages::{join_with_and, quoted};
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::schema::extensions::gcp;
-use crate::base::model::shared_list::SharedList;
-use crate::base::source::Span;
-use crate::gardener::hardware::{Hardware, Size};
-use crate::gardener::provider::machine_names::find_family;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::design::implausible_machine_type::find_implausible_size;
+use cpcap_analysis::messages::{join_with_and, quoted};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::schema::extensions::gcp;
+use cpcap_base::model::shared_list::SharedList;
+use cpcap_base::source::Span;
+use cpcap_gardener::hardware::{Hardware, Size};
+use cpcap_gardener::provider::machine_names::find_family;
+
+use crate::rules::FindingBuilder;
+use crate::rules::design::implausible_machine_type::find_implausible_size;
 
 rule! {
     name: "change/resized-machine-type",
@@ -27,7 +28,7 @@ rule! {
 const CORRECTION_PERCENT: i128 = 20;
 
 /// Two revisions of a machine type that Shoots use.
-pub(crate) struct UsedMachineType<'a> {
+pub struct UsedMachineType<'a> {
     pub old: &'a MachineType<'a>,
     pub new: &'a MachineType<'a>,
     pub provider: &'a str,
@@ -40,7 +41,7 @@ pub(crate) struct UsedMachineType<'a> {
     pub users: String,
 }
 
-pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder> {
+pub fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder> {
     let old = machine_type.old;
     let new = machine_type.new;
     // Repairing an implausible size is no mistake, and another rule reports introducing one.

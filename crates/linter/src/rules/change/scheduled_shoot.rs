@@ -3,14 +3,15 @@
 //! The validator reports them only if it sees a `seedName`. An old manifest rarely has one, but
 //! describes a running Shoot.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::quoted;
-use crate::base::finding::{ErrorType, Finding, Origin};
-use crate::base::model::cursor::Cursor;
-use crate::base::revisions::Revisions;
-use crate::gardener::apply::field_at;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::immutable_field::RULE;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::quoted;
+use cpcap_base::finding::{ErrorType, Finding, Origin};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::apply::field_at;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::immutable_field::RULE;
 
 /// Takes the path of a field and its values.
 type FieldCheck = fn(&'static str, Revisions<Cursor<'_>>) -> Option<FindingBuilder>;
@@ -21,7 +22,7 @@ const CHECKS: &[(&str, FieldCheck)] = &[
     ("spec.dns.providers", check_primary_provider),
 ];
 
-pub(crate) fn report(shoots: Revisions<&DecodedObject<'_>>, out: &mut Vec<Finding>) {
+pub fn report(shoots: Revisions<&DecodedObject<'_>>, out: &mut Vec<Finding>) {
     if shoots.iter().any(|shoot| field_at(shoot.cursor(), "spec.seedName").is_set()) {
         return;
     }

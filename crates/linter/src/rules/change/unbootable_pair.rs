@@ -1,17 +1,19 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::answers::{describe_answer, describe_limit};
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::{group_by_key, pluralize, quoted_list, quoted_short_list};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::gardener::flavor_map::losses::{Loss, LossKind};
-use crate::gardener::flavor_map::{Answer, list_regions};
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::answers::{describe_answer, describe_limit};
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_analysis::messages::{pluralize, quoted_list, quoted_short_list};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+use cpcap_gardener::flavor_map::losses::{Loss, LossKind};
+use cpcap_gardener::flavor_map::{Answer, list_regions};
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/unbootable-pair",
@@ -28,7 +30,7 @@ rule! {
 const NAMED_PROJECTS: usize = 3;
 
 /// A loss in which Gardener admits a version that does not boot.
-pub(crate) struct UnbootablePair<'p> {
+pub struct UnbootablePair<'p> {
     pub loss: &'p Loss,
     pub machine_types: MachineTypeList,
     /// The unchanged NamespacedCloudProfiles that have the loss, if their parent does not.
@@ -36,7 +38,7 @@ pub(crate) struct UnbootablePair<'p> {
 }
 
 /// Checks the default versions of the machine types that an added profile defines.
-pub(crate) fn check_new_profile<'a>(
+pub fn check_new_profile<'a>(
     profile: &'a EffectiveProfile<'a>,
     written: &CloudProfile<'_>,
     now: Time,
@@ -60,7 +62,7 @@ pub(crate) fn check_new_profile<'a>(
 }
 
 /// `written` is the manifest of `item`.
-pub(crate) fn report(
+pub fn report(
     item: &DecodedObject<'_>,
     written: &CloudProfile<'_>,
     pair: &UnbootablePair<'_>,
@@ -110,7 +112,7 @@ pub(crate) fn report(
     Some(FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(help))
 }
 
-pub(crate) fn locate_machine_type(
+pub fn locate_machine_type(
     written: &CloudProfile<'_>,
     names: &[&str],
 ) -> Option<(Span, FieldPath)> {

@@ -1,15 +1,16 @@
 use std::collections::HashSet;
 
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::messages;
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::gardener::apply::StoredDependency;
-use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::messages;
+use cpcap_base::finding::Finding;
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+use cpcap_gardener::apply::StoredDependency;
+use cpcap_gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/unknown-stored-state",
@@ -22,7 +23,7 @@ rule! {
 }
 
 /// Reports an exported object that cannot be matched to exactly one manifest.
-pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "this `--stored` object was ignored, because several `--stored` files or several \
          manifests define {}",
@@ -35,7 +36,7 @@ pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<
 
 /// Replaces the rejections of changed dates in overrides that were already expired in `old`. The API
 /// server dropped such an override if it had expired before it was first applied.
-pub(crate) fn downgrade_expired_overrides<'a>(
+pub fn downgrade_expired_overrides<'a>(
     old: &'a DecodedObject<'a>,
     new: &'a DecodedObject<'a>,
     now: Time,
@@ -86,7 +87,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
 }
 
 /// Reports an edit at `span` whose result depends on a value of the live Shoot.
-pub(crate) fn report_dependency(
+pub fn report_dependency(
     shoot: &DecodedObject<'_>,
     dependency: StoredDependency,
     span: Span,
@@ -141,7 +142,7 @@ pub(crate) fn report_dependency(
 }
 
 /// Reports a `rejection` of a profile that rests on the assumed versions of its Shoots.
-pub(crate) fn report_assumed_version(
+pub fn report_assumed_version(
     profile: &DecodedObject<'_>,
     rejection: &Finding,
     out: &mut Vec<Finding>,

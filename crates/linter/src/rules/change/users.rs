@@ -3,11 +3,12 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::model::natural::natural_all;
-use crate::base::sort::StableSort as _;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use cpcap_base::model::natural::natural_all;
+use cpcap_base::sort::StableSort as _;
+
+use crate::rules::{FindingBuilder, messages};
 
 /// Maximum number of objects listed.
 const SHOWN: usize = 5;

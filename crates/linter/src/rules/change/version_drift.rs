@@ -1,14 +1,15 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{describe_object, quoted};
-use crate::analysis::namesakes::{UnmatchedShoot, advise_key, describe_candidates, lacks_name};
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
-use crate::base::model::version::Version;
-use crate::base::source::Sources;
-use crate::base::source::units::UnitId;
-use crate::edit::replace_scalar;
-use crate::gardener::apply::{VersionField, field_at, was_image_deployed};
-use crate::linter::rules::FindingBuilder;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{describe_object, quoted};
+use cpcap_analysis::namesakes::{UnmatchedShoot, advise_key, describe_candidates, lacks_name};
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::version::Version;
+use cpcap_base::source::Sources;
+use cpcap_base::source::units::UnitId;
+use cpcap_edit::replace_scalar;
+use cpcap_gardener::apply::{VersionField, field_at, was_image_deployed};
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "change/version-drift",
@@ -22,7 +23,7 @@ rule! {
 }
 
 /// Reports a difference from the exported Shoot.
-pub(crate) fn report_actual(
+pub fn report_actual(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     (export, stored): (&DecodedObject<'_>, &VersionField<'_>),
@@ -70,7 +71,7 @@ pub(crate) fn report_actual(
 }
 
 /// Reports a version that cannot be compared with the `stored` one, because the deployer supplies it.
-pub(crate) fn report_placeholder(
+pub fn report_placeholder(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &VersionField<'_>,
@@ -91,7 +92,7 @@ pub(crate) fn report_placeholder(
 }
 
 /// Whether a placeholder has a default that differs from the `stored` version.
-pub(crate) fn has_outdated_default(field: &VersionField<'_>, stored: &VersionField<'_>) -> bool {
+pub fn has_outdated_default(field: &VersionField<'_>, stored: &VersionField<'_>) -> bool {
     find_default(*field.version).is_some_and(|default| default != *stored.version)
 }
 
@@ -102,11 +103,7 @@ fn find_default(placeholder: &str) -> Option<&str> {
 }
 
 /// Reports a manifest whose drift is unknown, so that the absence of findings means there is none.
-pub(crate) fn report_unmatched(
-    shoot: &UnmatchedShoot<'_>,
-    sources: &Sources,
-    out: &mut Vec<Finding>,
-) {
+pub fn report_unmatched(shoot: &UnmatchedShoot<'_>, sources: &Sources, out: &mut Vec<Finding>) {
     let manifest = shoot.manifest;
     // The syntax error already says that the document was not checked.
     if !manifest.document.readable() || manifest.document.incomplete {
@@ -128,7 +125,7 @@ pub(crate) fn report_unmatched(
 
 /// Why a stored Shoot was not compared with a manifest. The strings are file names.
 #[derive(Clone, Copy)]
-pub(crate) enum UncomparedReason<'a> {
+pub enum UncomparedReason<'a> {
     SeveralManifests(&'a str, &'a str),
     SeveralExports,
     Unreadable(&'a str),
@@ -139,7 +136,7 @@ pub(crate) enum UncomparedReason<'a> {
     },
 }
 
-pub(crate) fn report_uncompared(
+pub fn report_uncompared(
     export: &DecodedObject<'_>,
     reason: UncomparedReason<'_>,
     out: &mut Vec<Finding>,
@@ -211,7 +208,7 @@ fn read_machine_type<'a>(
 }
 
 /// Reports a version that maintenance updates to `target` under the old profile.
-pub(crate) fn report_likely(
+pub fn report_likely(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     target: &str,
@@ -241,7 +238,7 @@ pub(crate) fn report_likely(
 
 /// Reports a version that both automatic updates and a self-healing `unit` write. It has not drifted
 /// yet, so the finding has no value.
-pub(crate) fn report_self_healing(
+pub fn report_self_healing(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     unit: &UnitId,

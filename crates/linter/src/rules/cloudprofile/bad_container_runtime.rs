@@ -1,10 +1,11 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::Cri;
-use crate::base::model::name::unprefixed_fault;
-use crate::base::model::path::Path;
-use crate::linter::rules::cloudprofile::duplicates;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::Cri;
+use cpcap_base::model::name::unprefixed_fault;
+use cpcap_base::model::path::Path;
+
+use crate::rules::cloudprofile::duplicates;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
 
 rule! {
     name: "cloudprofile/bad-container-runtime",

@@ -1,24 +1,25 @@
 //! Requirements for the bastion's machine image, shared by the bastion rules.
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::{
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::{
     CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
-use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::spelling::near;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::{FindingBuilder, ProfileView, edit, messages, paths};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::spelling::near;
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::{FindingBuilder, ProfileView, edit, messages, paths};
 
 /// Returns the name and version in `spec.bastion.machineImage`.
-pub(in crate::linter::rules) fn requested_image<'t>(
+pub(in crate::rules) fn requested_image<'t>(
     profile: &CloudProfile<'t>,
 ) -> Option<(Spanned<&'t str>, Spanned<Option<&'t str>>)> {
     profile.bastion.as_ref()?.machine_image
 }
 
 /// Returns the name in `spec.bastion.machineType`.
-pub(in crate::linter::rules) fn requested_machine_type<'t>(
+pub(in crate::rules) fn requested_machine_type<'t>(
     profile: &CloudProfile<'t>,
 ) -> Option<Spanned<&'t str>> {
     profile.bastion.as_ref()?.machine_type
@@ -62,7 +63,7 @@ pub(super) fn report_unknown_name(
 }
 
 /// Looks up a machine image by name.
-pub(in crate::linter::rules) fn find_image<'a, 't>(
+pub(in crate::rules) fn find_image<'a, 't>(
     profile: &'a CloudProfile<'t>,
     name: &str,
 ) -> Option<&'a MachineImage<'t>> {
@@ -70,7 +71,7 @@ pub(in crate::linter::rules) fn find_image<'a, 't>(
 }
 
 /// Looks up an image version by exact string.
-pub(in crate::linter::rules) fn find_version<'a, 't>(
+pub(in crate::rules) fn find_version<'a, 't>(
     image: &'a MachineImage<'t>,
     text: &str,
 ) -> Option<&'a MachineImageVersion<'t>> {
@@ -78,14 +79,14 @@ pub(in crate::linter::rules) fn find_version<'a, 't>(
 }
 
 /// The requirements of a profile's bastion on an image version.
-pub(in crate::linter::rules) struct BastionRequirements<'a, 't> {
+pub(in crate::rules) struct BastionRequirements<'a, 't> {
     view: &'a ProfileView<'t>,
     machine_type: Option<&'a MachineType<'t>>,
     architecture: Option<&'t str>,
 }
 
 /// Why an image version cannot be used for the bastion.
-pub(in crate::linter::rules) enum BastionImageProblem<'t> {
+pub(in crate::rules) enum BastionImageProblem<'t> {
     /// The required architecture is unsupported. Empty if the machine type's architecture is
     /// unknown.
     Architecture(&'t str),
@@ -97,7 +98,7 @@ pub(in crate::linter::rules) enum BastionImageProblem<'t> {
 
 impl<'a, 't> BastionRequirements<'a, 't> {
     /// Collects the requirements. An unknown machine type imposes none.
-    pub(in crate::linter::rules) fn new(view: &'a ProfileView<'t>) -> Self {
+    pub(in crate::rules) fn new(view: &'a ProfileView<'t>) -> Self {
         let machine_type =
             find_machine_type(view.profile).map(|index| &view.profile.machine_types[index]);
         let architecture = machine_type.map(|machine_type| {
@@ -110,12 +111,12 @@ impl<'a, 't> BastionRequirements<'a, 't> {
     }
 
     /// The machine type that determines the architecture, if any.
-    pub(in crate::linter::rules) fn machine_type(&self) -> Option<&'a MachineType<'t>> {
+    pub(in crate::rules) fn machine_type(&self) -> Option<&'a MachineType<'t>> {
         self.machine_type
     }
 
     /// Returns why a version cannot be used for the bastion.
-    pub(in crate::linter::rules) fn find_problem(
+    pub(in crate::rules) fn find_problem(
         &self,
         version: &MachineImageVersion<'t>,
     ) -> Option<BastionImageProblem<'t>> {

@@ -1,5 +1,5 @@
-use crate::linter::rules::cloudprofile::duplicates;
-use crate::linter::rules::{ProfileView, Reporter, edit, walk};
+use crate::rules::cloudprofile::duplicates;
+use crate::rules::{ProfileView, Reporter, edit, walk};
 
 rule! {
     name: "cloudprofile/duplicate-cri",

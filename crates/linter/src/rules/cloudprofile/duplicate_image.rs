@@ -1,5 +1,5 @@
-use crate::linter::rules::cloudprofile::duplicates;
-use crate::linter::rules::{ProfileView, Reporter};
+use crate::rules::cloudprofile::duplicates;
+use crate::rules::{ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/duplicate-image",

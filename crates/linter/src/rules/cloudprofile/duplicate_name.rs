@@ -1,10 +1,11 @@
 use std::collections::HashSet;
 
-use crate::base::model::cloudprofile::Zone;
-use crate::base::model::path::Path;
-use crate::edit::remove_duplicate_item;
-use crate::linter::rules::cloudprofile::duplicates::{self, DuplicateName};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
+use cpcap_base::model::cloudprofile::Zone;
+use cpcap_base::model::path::Path;
+use cpcap_edit::remove_duplicate_item;
+
+use crate::rules::cloudprofile::duplicates::{self, DuplicateName};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
 rule! {
     name: "cloudprofile/duplicate-name",

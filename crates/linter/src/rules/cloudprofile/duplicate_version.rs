@@ -1,13 +1,14 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::version::is_kubernetes_version;
-use crate::linter::rules::cloudprofile::duplicates;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::version::is_kubernetes_version;
+
+use crate::rules::cloudprofile::duplicates;
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/duplicate-version",

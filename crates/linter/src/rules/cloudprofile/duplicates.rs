@@ -3,18 +3,19 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::FindingBuilder;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::FindingBuilder;
 
 /// A duplicate of an earlier name.
-pub(in crate::linter::rules) struct DuplicateName<'t> {
+pub(in crate::rules) struct DuplicateName<'t> {
     /// The index of the duplicate.
-    pub(in crate::linter::rules) index: usize,
-    pub(in crate::linter::rules) name: Spanned<&'t str>,
+    pub(in crate::rules) index: usize,
+    pub(in crate::rules) name: Spanned<&'t str>,
     /// The first occurrence.
-    pub(in crate::linter::rules) first: Spanned<&'t str>,
+    pub(in crate::rules) first: Spanned<&'t str>,
 }
 
 impl DuplicateName<'_> {
@@ -28,7 +29,7 @@ impl DuplicateName<'_> {
 }
 
 /// Returns all duplicates in list order.
-pub(in crate::linter::rules) fn find_duplicates<'t>(
+pub(in crate::rules) fn find_duplicates<'t>(
     names: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Vec<DuplicateName<'t>> {
     let mut first: BTreeMap<&str, Spanned<&str>> = BTreeMap::new();

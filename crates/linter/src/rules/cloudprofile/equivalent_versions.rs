@@ -1,11 +1,12 @@
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::version::Version;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::version::Version;
+
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
     name: "cloudprofile/equivalent-versions",

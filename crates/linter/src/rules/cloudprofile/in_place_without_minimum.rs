@@ -1,9 +1,10 @@
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
-use crate::base::model::version::Version;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::{MachineImage, MachineImageVersion};
+use cpcap_base::model::version::Version;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
     name: "cloudprofile/in-place-without-minimum",

@@ -1,5 +1,6 @@
-use crate::base::model::object::ObjectKind;
-use crate::linter::rules::{ProfileUsageView, Reporter, in_use};
+use cpcap_base::model::object::ObjectKind;
+
+use crate::rules::{ProfileUsageView, Reporter, in_use};
 
 rule! {
     name: "cloudprofile/in-use",

@@ -1,8 +1,9 @@
-use crate::analysis::messages::quoted;
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::model::name::qualified_name_faults;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_analysis::messages::quoted;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::model::name::qualified_name_faults;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/invalid-type-label",

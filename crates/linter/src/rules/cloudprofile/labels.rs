@@ -1,10 +1,11 @@
 //! Validates Kubernetes labels inside a profile. Each violation is a separate error.
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::name::{label_value_faults, qualified_name_faults};
-use crate::base::model::path::Path;
-use crate::linter::rules::{FindingBuilder, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::name::{label_value_faults, qualified_name_faults};
+use cpcap_base::model::path::Path;
+
+use crate::rules::{FindingBuilder, Reporter};
 
 /// Validates a label key.
 pub(super) fn validate_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {

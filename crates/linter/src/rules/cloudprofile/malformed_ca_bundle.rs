@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::pem::{CertificateFault, first_certificate};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::pem::{CertificateFault, first_certificate};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
 rule! {
     name: "cloudprofile/malformed-ca-bundle",

@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::version::Version;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::version::Version;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
     name: "cloudprofile/malformed-in-place-minimum",

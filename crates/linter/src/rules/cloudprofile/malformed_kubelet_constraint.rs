@@ -1,9 +1,10 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::constraint::{Constraint, ConstraintError};
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::edit::content_span;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::constraint::{Constraint, ConstraintError};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+use cpcap_edit::content_span;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
     name: "cloudprofile/malformed-kubelet-constraint",

@@ -1,8 +1,9 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::name::unprefixed_fault;
-use crate::base::release::Behavior;
-use crate::linter::rules::cloudprofile::names::{self, RequiredName};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::name::unprefixed_fault;
+use cpcap_base::release::Behavior;
+
+use crate::rules::cloudprofile::names::{self, RequiredName};
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/malformed-name",

@@ -1,5 +1,5 @@
-use crate::linter::rules::cloudprofile::labels;
-use crate::linter::rules::{ProfileView, Reporter, paths};
+use crate::rules::cloudprofile::labels;
+use crate::rules::{ProfileView, Reporter, paths};
 
 rule! {
     name: "cloudprofile/malformed-region-label",

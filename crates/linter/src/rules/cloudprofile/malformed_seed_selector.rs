@@ -1,10 +1,11 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::LabelRequirement;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::spelling::near;
-use crate::linter::rules::cloudprofile::labels;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::LabelRequirement;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::spelling::near;
+
+use crate::rules::cloudprofile::labels;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, paths};
 
 rule! {
     name: "cloudprofile/malformed-seed-selector",

@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::edit::replace_scalar;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_edit::replace_scalar;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
     name: "cloudprofile/missing-architecture",

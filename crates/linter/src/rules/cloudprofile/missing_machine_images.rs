@@ -1,5 +1,6 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule! {
     name: "cloudprofile/missing-machine-images",

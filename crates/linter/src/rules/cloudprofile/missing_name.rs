@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::cloudprofile::names;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::cloudprofile::names;
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/missing-name",

@@ -1,7 +1,7 @@
 //! Rules for the API server's static validation of CloudProfiles.
 
-pub(in crate::linter::rules) mod bastion;
-pub(in crate::linter::rules) mod duplicates;
+pub(in crate::rules) mod bastion;
+pub(in crate::rules) mod duplicates;
 mod labels;
 mod names;
 
@@ -41,7 +41,7 @@ mod unknown_update_strategy;
 mod unsupported_cri;
 pub(crate) mod unusable_bastion_image;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);

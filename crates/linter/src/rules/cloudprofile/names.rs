@@ -1,8 +1,9 @@
 //! The required names in a profile, and which of them have a restricted syntax.
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::linter::rules::{ProfileView, ValidatedPart, paths, walk};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::rules::{ProfileView, ValidatedPart, paths, walk};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RequiredName {

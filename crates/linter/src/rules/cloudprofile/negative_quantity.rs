@@ -1,10 +1,11 @@
 use std::fmt;
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::quantity::Quantity;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::quantity::Quantity;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
     name: "cloudprofile/negative-quantity",

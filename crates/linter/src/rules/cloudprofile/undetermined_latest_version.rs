@@ -1,9 +1,10 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::version::Version;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::version::Version;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/undetermined-latest-version",

@@ -1,9 +1,10 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::spelling::near;
-use crate::base::model::version::Version;
-use crate::linter::rules::cloudprofile::bastion;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::spelling::near;
+use cpcap_base::model::version::Version;
+
+use crate::rules::cloudprofile::bastion;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
 rule! {
     name: "cloudprofile/unknown-bastion-image",

@@ -1,6 +1,7 @@
-use crate::base::model::cursor::Spanned;
-use crate::linter::rules::cloudprofile::bastion;
-use crate::linter::rules::{ProfileView, Reporter};
+use cpcap_base::model::cursor::Spanned;
+
+use crate::rules::cloudprofile::bastion;
+use crate::rules::{ProfileView, Reporter};
 
 rule! {
     name: "cloudprofile/unknown-bastion-machine-type",

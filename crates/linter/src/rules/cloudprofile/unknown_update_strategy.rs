@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::spelling::near;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::spelling::near;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
 
 rule! {
     name: "cloudprofile/unknown-update-strategy",

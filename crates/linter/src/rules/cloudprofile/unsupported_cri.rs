@@ -1,10 +1,11 @@
-use crate::base::finding::{Edit, ErrorType};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::spelling::near;
-use crate::base::source::Span;
-use crate::edit::remove_list_item;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
+use cpcap_base::finding::{Edit, ErrorType};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::spelling::near;
+use cpcap_base::source::Span;
+use cpcap_edit::remove_list_item;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
 
 rule! {
     name: "cloudprofile/unsupported-cri",

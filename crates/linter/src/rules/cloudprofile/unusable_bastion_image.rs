@@ -1,8 +1,9 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::cloudprofile::bastion::{self, BastionImageProblem, BastionRequirements};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::cloudprofile::bastion::{self, BastionImageProblem, BastionRequirements};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule! {
     name: "cloudprofile/unusable-bastion-image",

@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::base::model::path::Path;
-use crate::gardener::capability::{Definition, traits};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::message::Message;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::{Definition, traits};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "design/boolean-values",

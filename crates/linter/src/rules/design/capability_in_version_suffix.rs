@@ -1,11 +1,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::path::FieldPath;
-use crate::base::model::version::Version;
-use crate::gardener::capability;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::capability;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "design/capability-in-version-suffix",

@@ -1,11 +1,12 @@
+use cpcap_analysis::machine_catalog::coverage::VERIFIED_FIELDS;
+use cpcap_base::finding::Edit;
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::hardware::Authority;
+use cpcap_gardener::provider::azure::{ACCELERATED, NETWORKING};
+
 use super::hardware::report_contradictions;
-use crate::analysis::machine_catalog::coverage::VERIFIED_FIELDS;
-use crate::base::finding::Edit;
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::gardener::hardware::Authority;
-use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule! {
     name: "design/catalog-mismatch",

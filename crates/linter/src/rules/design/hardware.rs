@@ -2,23 +2,23 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::Edit;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::{Capability, MachineType};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_edit::set_value;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+use cpcap_gardener::flavor_map::families::MachineResult;
+use cpcap_gardener::hardware::{
+    Authority, Contradiction, Hardware, Size, SizeVerdict, WrongValues,
+};
+use cpcap_gardener::provider::azure::NETWORKING;
 use serde_json::{Value, json};
 
 use super::implausible_machine_type::list_checked;
-use crate::base::finding::Edit;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::{Capability, MachineType};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::edit::set_value;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::flavor_map::families::MachineResult;
-use crate::gardener::hardware::{
-    Authority, Contradiction, Hardware, Size, SizeVerdict, WrongValues,
-};
-use crate::gardener::provider::azure::NETWORKING;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 const CHECK_CATALOG: &str = "check the catalog first, because its value is implausible here";
 

@@ -1,9 +1,10 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::linter::rules::size::measure::{self, ByteSize};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+
+use crate::rules::size::measure::{self, ByteSize};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "design/heavy-flavors",

@@ -1,7 +1,8 @@
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::message::Message;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "design/image-names-in-other-case",

@@ -1,16 +1,17 @@
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::edit::replace_name;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
-use crate::gardener::hardware::{MachineSizes, Size};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::machine_names::{MachineName, NamedProcessor, find_family};
-use crate::linter::rules::schema::memory_without_unit::find_bytes_without_unit;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
+use cpcap_edit::replace_name;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
+use cpcap_gardener::hardware::{MachineSizes, Size};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::machine_names::{MachineName, NamedProcessor, find_family};
+
+use crate::rules::schema::memory_without_unit::find_bytes_without_unit;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule! {
     name: "design/implausible-machine-type",

@@ -2,13 +2,13 @@
 
 pub(crate) mod boolean_values;
 pub(crate) mod capability_in_version_suffix;
-pub(crate) mod catalog_mismatch;
+pub mod catalog_mismatch;
 mod hardware;
 mod heavy_flavors;
 mod image_names_in_other_case;
-pub(crate) mod implausible_machine_type;
+pub mod implausible_machine_type;
 mod name_mismatch;
-pub(crate) mod not_in_catalog;
+pub mod not_in_catalog;
 mod redundant_all_values;
 mod single_value_capability;
 mod type_available_nowhere;
@@ -16,7 +16,7 @@ mod unknown_unavailable_type;
 pub(crate) mod unregistered_image;
 mod version_of_many_parts;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[

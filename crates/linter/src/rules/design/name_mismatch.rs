@@ -1,6 +1,7 @@
+use cpcap_gardener::hardware::Authority;
+
 use super::hardware::report_contradictions;
-use crate::gardener::hardware::Authority;
-use crate::linter::rules::{ProfileView, Reporter};
+use crate::rules::{ProfileView, Reporter};
 
 rule! {
     name: "design/name-mismatch",

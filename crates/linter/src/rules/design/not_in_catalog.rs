@@ -1,10 +1,11 @@
+use cpcap_analysis::machine_catalog::coverage::VERIFIED_FIELDS;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::extensions::aws;
+use cpcap_gardener::hardware::HardwareIndex;
+
 use super::implausible_machine_type::is_checked;
-use crate::analysis::machine_catalog::coverage::VERIFIED_FIELDS;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::extensions::aws;
-use crate::gardener::hardware::HardwareIndex;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule! {
     name: "design/not-in-catalog",
@@ -26,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// `noun` starts the message.
-pub(crate) fn check_machine_type(
+pub fn check_machine_type(
     index: &HardwareIndex<'_>,
     position: usize,
     machine_type: &MachineType<'_>,

@@ -1,13 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::finding::Edit;
-use crate::base::model::cloudprofile::{Capability, Flavor};
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::edit::remove_entry_at;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
-use crate::linter::rules::size::measure::{ByteSize, capability_size};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+use cpcap_base::finding::Edit;
+use cpcap_base::model::cloudprofile::{Capability, Flavor};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_edit::remove_entry_at;
+use cpcap_gardener::capability::{ARCHITECTURE, Vocabulary};
+
+use crate::rules::size::measure::{ByteSize, capability_size};
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
 rule! {
     name: "design/redundant-all-values",

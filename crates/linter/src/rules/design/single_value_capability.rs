@@ -1,5 +1,6 @@
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "design/single-value-capability",

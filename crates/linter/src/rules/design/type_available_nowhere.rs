@@ -1,9 +1,8 @@
-use crate::base::model::cloudprofile::Zone;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::linter::rules::{
-    FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, paths, walk,
-};
+use cpcap_base::model::cloudprofile::Zone;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, paths, walk};
 
 rule! {
     name: "design/type-available-nowhere",

@@ -1,9 +1,10 @@
 use std::collections::{BTreeSet, HashSet};
 
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
 rule! {
     name: "design/unknown-unavailable-type",

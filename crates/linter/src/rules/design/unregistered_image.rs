@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::extensions::check_image_names`].
+//! Decided by [`crate::neighbors::extensions::check_image_names`].
 
 rule! {
     name: "design/unregistered-image",

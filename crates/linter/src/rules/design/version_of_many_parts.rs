@@ -1,7 +1,8 @@
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::version::Version;
-use crate::gardener::matching::VersionPrefix;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::matching::VersionPrefix;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
 
 rule! {
     name: "design/version-of-many-parts",

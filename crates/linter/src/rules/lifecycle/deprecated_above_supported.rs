@@ -1,12 +1,13 @@
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::path::Path;
-use crate::gardener::maintenance::{
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::maintenance::{
     AffectedPoolFilter, DeprecatedTarget, DeprecatedTargetReason, Maintenance, UpdateScope,
 };
-use crate::gardener::matching::Matcher;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_gardener::matching::Matcher;
+
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "lifecycle/deprecated-above-supported",

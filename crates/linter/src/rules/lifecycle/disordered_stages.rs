@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::lifecycle::classification_rank;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::lifecycle::classification_rank;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::{WRITABLE, visit_validated};
 

@@ -1,8 +1,9 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::{Spanned, TimestampField};
-use crate::base::model::time::Time;
-use crate::base::source::Span;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::{Spanned, TimestampField};
+use cpcap_base::model::time::Time;
+use cpcap_base::source::Span;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 

@@ -1,11 +1,12 @@
 use std::collections::BTreeMap;
 
-use crate::base::config::Operation;
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::gardener::merge::{DroppedVersion, DroppedVersions, version_list};
-use crate::linter::rules::shoot::versions;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::config::Operation;
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_gardener::merge::{DroppedVersion, DroppedVersions, version_list};
+
+use crate::rules::shoot::versions;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule! {
     name: "lifecycle/dropped-on-create",

@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::version::Version;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::version::Version;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule! {
     name: "lifecycle/expiring-latest-version",

@@ -1,5 +1,6 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 

@@ -1,7 +1,7 @@
 //! Rules for version classifications, expiration dates and lifecycles.
 
 mod deprecated_above_supported;
-pub(crate) mod disabled_gate;
+pub mod disabled_gate;
 pub(crate) mod disordered_stages;
 mod disordered_start_times;
 mod dropped_on_create;
@@ -12,13 +12,13 @@ mod no_lasting_version;
 mod no_upgrade_path;
 mod repeated_stage;
 mod several_effectively_supported;
-pub(crate) mod several_supported;
+pub mod several_supported;
 mod stages;
 pub(crate) mod unknown_classification;
 mod unsupported_kubernetes;
 mod written_expired;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);

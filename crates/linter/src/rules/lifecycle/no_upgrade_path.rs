@@ -1,15 +1,16 @@
 use std::collections::HashSet;
 
-use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::{SECONDS_PER_DAY, Time};
-use crate::base::model::version::Version;
-use crate::gardener::maintenance::{Maintenance, StuckOn, UpdateFailure};
-use crate::linter::rules::selection::names;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_analysis::messages::QuoteStyle;
+use cpcap_analysis::messages::maintenance::explain_missing_upgrade_path;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::{SECONDS_PER_DAY, Time};
+use cpcap_base::model::version::Version;
+use cpcap_gardener::maintenance::{Maintenance, StuckOn, UpdateFailure};
+
+use crate::rules::selection::names;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule! {
     name: "lifecycle/no-upgrade-path",

@@ -1,7 +1,8 @@
 use std::collections::HashMap;
 
-use crate::base::finding::ErrorType;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 

@@ -1,15 +1,16 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
-use crate::base::finding::Severity;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::overlap::supported_overlaps;
-use crate::base::model::path::Path;
-use crate::base::model::version::Version;
-use crate::gardener::capability::traits::list_features;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::overlap::supported_overlaps;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::capability::traits::list_features;
+
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "lifecycle/several-effectively-supported",

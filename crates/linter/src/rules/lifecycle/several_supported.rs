@@ -1,10 +1,11 @@
-use crate::base::finding::ErrorType;
-use crate::base::limit::Limit;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::overlap::{OverlapReason, supported_overlaps};
-use crate::base::model::path::Path;
-use crate::base::release::Behavior;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::overlap::{OverlapReason, supported_overlaps};
+use cpcap_base::model::path::Path;
+use cpcap_base::release::Behavior;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "lifecycle/several-supported",

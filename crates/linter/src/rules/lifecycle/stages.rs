@@ -1,8 +1,9 @@
 //! Classification and stage helpers shared by several rules.
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::path::Path;
-use crate::linter::rules::{ProfileView, walk};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::path::Path;
+
+use crate::rules::{ProfileView, walk};
 
 /// The classifications allowed in manifests, in lifecycle order.
 pub(super) const WRITABLE: [&str; 4] = ["preview", "supported", "deprecated", "expired"];

@@ -1,9 +1,10 @@
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::Path;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::Path;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 use super::stages::{WRITABLE, is_writable, visit_validated};
 

@@ -1,12 +1,13 @@
 use std::cell::LazyCell;
 use std::collections::HashSet;
 
-use crate::base::finding::Severity;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::FieldPath;
-use crate::base::release::GardenerRelease;
-use crate::gardener::apply::field_at;
-use crate::linter::rules::{FindingBuilder, ProfileUsageView, Reporter, paths};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::release::GardenerRelease;
+use cpcap_gardener::apply::field_at;
+
+use crate::rules::{FindingBuilder, ProfileUsageView, Reporter, paths};
 
 rule! {
     name: "lifecycle/unsupported-kubernetes",

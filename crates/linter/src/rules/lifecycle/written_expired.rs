@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::lifecycle::Classification;
-use crate::base::release::Behavior;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::release::Behavior;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::stages::visit_validated;
 

@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Spanned;
-use crate::linter::rules::metadata::report_twice_on_update;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::Spanned;
+
+use crate::rules::metadata::report_twice_on_update;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "metadata/annotations-too-long",

@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::model::name::qualified_name_faults;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::model::name::qualified_name_faults;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "metadata/malformed-finalizer",

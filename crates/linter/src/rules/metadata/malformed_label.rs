@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::name::{label_value_faults, qualified_name_faults};
-use crate::linter::rules::metadata::{KEY_HELP, report_twice_on_update};
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::name::{label_value_faults, qualified_name_faults};
+
+use crate::rules::metadata::{KEY_HELP, report_twice_on_update};
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "metadata/malformed-label",

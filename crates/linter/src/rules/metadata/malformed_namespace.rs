@@ -1,7 +1,8 @@
-use crate::base::finding::ErrorType;
-use crate::base::model::name::label_faults;
-use crate::linter::rules::metadata::add_lowercase_fix;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::name::label_faults;
+
+use crate::rules::metadata::add_lowercase_fix;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "metadata/malformed-namespace",

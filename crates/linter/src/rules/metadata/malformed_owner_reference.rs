@@ -1,8 +1,9 @@
-use crate::base::finding::ErrorType;
-use crate::base::release::Behavior;
-use crate::base::source::Span;
-use crate::linter::rules::metadata::report_twice_on_update;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, paths};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::release::Behavior;
+use cpcap_base::source::Span;
+
+use crate::rules::metadata::report_twice_on_update;
+use crate::rules::{FindingBuilder, ObjectView, Reporter, paths};
 
 rule! {
     name: "metadata/malformed-owner-reference",

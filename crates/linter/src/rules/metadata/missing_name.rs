@@ -1,6 +1,7 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::metadata::uses_generic_validation;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::metadata::uses_generic_validation;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "metadata/missing-name",

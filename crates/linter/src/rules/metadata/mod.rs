@@ -12,11 +12,12 @@ mod missing_namespace;
 mod repeated_object;
 mod unexpected_namespace;
 
-use crate::base::config::Operation;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::object::ObjectKind;
-use crate::edit::replace_scalar;
-use crate::linter::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter};
+use cpcap_base::config::Operation;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_edit::replace_scalar;
+
+use crate::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);

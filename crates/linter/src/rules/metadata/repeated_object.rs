@@ -1,6 +1,7 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::message::Message;
-use crate::linter::rules::{FindingBuilder, Reporter, messages};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::message::Message;
+
+use crate::rules::{FindingBuilder, Reporter, messages};
 
 rule! {
     name: "metadata/repeated-object",

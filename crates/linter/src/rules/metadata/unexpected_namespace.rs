@@ -1,5 +1,6 @@
-use crate::edit::remove_entry;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_edit::remove_entry;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "metadata/unexpected-namespace",

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::{MergedChild, ParentMatch};
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::namespaced::view::{MergeResults, NamespacedView};
-use crate::linter::rules::namespaced::{kubernetes, overrides};
-use crate::linter::rules::paths;
-use crate::linter::rules::walk::VersionOwner;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::parents::{MergedChild, ParentMatch};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::namespaced::view::{MergeResults, NamespacedView};
+use crate::rules::namespaced::{kubernetes, overrides};
+use crate::rules::paths;
+use crate::rules::walk::VersionOwner;
 
 /// A NamespacedCloudProfile together with its parent.
 #[derive(Debug)]
@@ -36,7 +37,6 @@ pub(super) struct RejectedVersion<'v, K> {
 
 impl<'a> AdmissionView<'a> {
     /// Merges the profile into its parent and runs the admission checks.
-    #[must_use]
     pub(crate) fn new(own: &'a NamespacedView<'a>, parent: Option<ParentMatch<'a, 'a>>) -> Self {
         let family = parent.map(|parent_match| {
             let new = own.prepared.merge(parent_match.parent);

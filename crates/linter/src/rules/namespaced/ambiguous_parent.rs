@@ -1,6 +1,7 @@
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
     name: "namespaced/ambiguous-parent",

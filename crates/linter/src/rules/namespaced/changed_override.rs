@@ -1,7 +1,8 @@
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+
 use super::overrides::ImageOverrideErrorKind;
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
     name: "namespaced/changed-override",

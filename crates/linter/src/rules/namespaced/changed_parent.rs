@@ -1,5 +1,6 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
 rule! {
     name: "namespaced/changed-parent",

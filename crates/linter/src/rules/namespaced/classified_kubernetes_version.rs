@@ -1,5 +1,6 @@
-use crate::base::finding::ErrorType;
-use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages, walk};
+use cpcap_base::finding::ErrorType;
+
+use crate::rules::{FindingBuilder, NamespacedView, Reporter, messages, walk};
 
 rule! {
     name: "namespaced/classified-kubernetes-version",

@@ -1,9 +1,10 @@
-use crate::base::config::Operation;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
-use crate::linter::rules::shoot::versions;
-use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages};
+use cpcap_base::config::Operation;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
+
+use crate::rules::shoot::versions;
+use crate::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
 rule! {
     name: "namespaced/dropped-on-create",

@@ -1,11 +1,12 @@
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cursor::{Spanned, TimestampField};
+use cpcap_base::release::Behavior;
+use cpcap_gardener::merge::find_expiration;
+
 use super::admission::RejectedVersion;
 use super::kubernetes::KubernetesOverrideErrorKind;
 use super::overrides::ImageOverrideErrorKind;
-use crate::base::finding::ErrorType;
-use crate::base::model::cursor::{Spanned, TimestampField};
-use crate::base::release::Behavior;
-use crate::gardener::merge::find_expiration;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+use crate::rules::{AdmissionView, FindingBuilder, Reporter};
 
 rule! {
     name: "namespaced/expired-override",

@@ -1,7 +1,8 @@
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
+use cpcap_base::message::Message;
+
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
 rule! {
     name: "namespaced/image-name-in-other-case",

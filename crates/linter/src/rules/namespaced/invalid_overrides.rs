@@ -5,18 +5,19 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place};
-use crate::linter::rules::{Invalidation, find_invalidation};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Place};
+
+use crate::rules::{Invalidation, find_invalidation};
 
 /// The number of steps in `spec.machineImages[i].versions[j]`.
 const VERSION_DEPTH: usize = 5;
 
 /// Whether `finding` rejects an override, so that its effects are not the intended ones.
-pub(crate) fn is_invalid_override(finding: &Finding) -> bool {
+pub fn is_invalid_override(finding: &Finding) -> bool {
     finding.subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
         && find_invalidation(finding.rule) == Invalidation::InheritedVersion
 }

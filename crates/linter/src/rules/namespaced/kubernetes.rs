@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::gardener::merge::{find_replaced_expiration, is_complete_override};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::cursor::TimestampField;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::merge::{find_replaced_expiration, is_complete_override};
 
 use super::view::MergeResults;
-use crate::base::model::cursor::TimestampField;
 
 /// A Kubernetes version that the API server rejects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,12 @@
 use std::collections::BTreeSet;
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::{FieldPath, Path};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::{FieldPath, Path};
+use cpcap_gardener::capability::ARCHITECTURE;
+
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
 rule! {
     name: "namespaced/lost-capabilities",

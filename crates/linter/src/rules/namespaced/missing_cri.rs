@@ -1,11 +1,12 @@
 use std::cmp::Reverse;
 
-use crate::base::finding::ErrorType;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::cursor::Cursor;
-use crate::base::sort::StableSort as _;
-use crate::edit::insert_entry_after;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::sort::StableSort as _;
+use cpcap_edit::insert_entry_after;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "namespaced/missing-cri",

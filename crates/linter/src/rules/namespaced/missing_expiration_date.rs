@@ -1,10 +1,11 @@
+use cpcap_base::finding::ErrorType;
+use cpcap_base::message::Message;
+use cpcap_base::release::Behavior;
+
 use super::admission::RejectedVersion;
 use super::kubernetes::KubernetesOverrideErrorKind;
 use super::overrides::ImageOverrideErrorKind;
-use crate::base::finding::ErrorType;
-use crate::base::message::Message;
-use crate::base::release::Behavior;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+use crate::rules::{AdmissionView, FindingBuilder, Reporter};
 
 rule! {
     name: "namespaced/missing-expiration-date",

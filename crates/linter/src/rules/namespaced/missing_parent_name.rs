@@ -1,4 +1,4 @@
-use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter};
+use crate::rules::{FindingBuilder, NamespacedView, Reporter};
 
 rule! {
     name: "namespaced/missing-parent-name",

@@ -1,19 +1,19 @@
 //! Rules for NamespacedCloudProfiles and their admission checks.
 
 pub(crate) mod admission;
-pub(crate) mod invalid_overrides;
+pub mod invalid_overrides;
 pub(crate) mod kubernetes;
 mod override_diff;
 mod override_origins;
 pub(crate) mod overrides;
-pub(crate) mod view;
+pub mod view;
 
 mod ambiguous_parent;
 pub(super) mod changed_override;
 pub(crate) mod changed_parent;
 mod changed_update_strategy;
 mod classified_kubernetes_version;
-pub(crate) mod dropped_on_create;
+pub mod dropped_on_create;
 mod expired_override;
 mod image_name_in_other_case;
 mod in_use;
@@ -33,7 +33,7 @@ pub(crate) mod unknown_kubernetes_version;
 pub(crate) mod unknown_parent;
 pub(crate) mod unsupported_parent_kind;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =

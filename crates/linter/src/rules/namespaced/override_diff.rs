@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::canonical::{self, SerializationPurpose};
+use cpcap_base::model::cloudprofile::{Capability, MachineImageVersion};
+use cpcap_base::model::schema;
+use cpcap_base::release::Behavior;
 use serde_json::{Map, Value as Json};
-
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::base::model::cloudprofile::{Capability, MachineImageVersion};
-use crate::base::model::schema;
-use crate::base::release::Behavior;
 
 /// The immutable fields in which two versions differ: the stored one and the
 /// new one, both in the format of the parent. Absent and empty lists differ. Architectures that

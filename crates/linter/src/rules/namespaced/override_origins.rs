@@ -1,10 +1,11 @@
 //! Traces the flavors and architectures of an override back to the fields of its manifest. The provider
 //! extension and the API server derive either from the other, or from `providerConfig`.
 
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
+use cpcap_base::source::Span;
+use cpcap_gardener::apply::field_at;
+
 use super::view::NamespacedView;
-use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
-use crate::base::source::Span;
-use crate::gardener::apply::field_at;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SourceField {

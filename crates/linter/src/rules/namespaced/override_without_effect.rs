@@ -1,10 +1,11 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::path::Path;
-use crate::gardener::merge;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, walk};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::merge;
+
+use crate::rules::walk::VersionOwner;
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, walk};
 
 rule! {
     name: "namespaced/override-without-effect",

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
-use crate::base::model::cursor::{Spanned, TimestampField};
-use crate::base::model::lifecycle::Classification;
-use crate::base::release::GardenerRelease;
-use crate::base::source::Span;
-use crate::gardener::merge::{find_replaced_expiration, is_complete_override};
-use crate::linter::rules::ImageAddition;
+use cpcap_base::model::cloudprofile::{MachineImage, MachineImageVersion};
+use cpcap_base::model::cursor::{Spanned, TimestampField};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::release::GardenerRelease;
+use cpcap_base::source::Span;
+use cpcap_gardener::merge::{find_replaced_expiration, is_complete_override};
+
+use crate::rules::ImageAddition;
 
 use super::override_diff;
 use super::override_origins::{OverrideOrigins, SourceField};
@@ -64,7 +65,6 @@ fn index_images<'v, 't>(
 }
 
 /// Returns what each image entry adds to the parent.
-#[must_use]
 pub(crate) fn additions(family: &MergeResults<'_>) -> Vec<ImageAddition> {
     let parent = index_images(&family.parent.profile.machine_images);
     let addition = |image: &MachineImage<'_>| match parent.get(*image.name) {

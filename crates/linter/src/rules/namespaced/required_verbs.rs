@@ -1,5 +1,6 @@
-use crate::gardener::merge;
-use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages, paths};
+use cpcap_gardener::merge;
+
+use crate::rules::{FindingBuilder, NamespacedView, Reporter, messages, paths};
 
 rule! {
     name: "namespaced/required-verbs",

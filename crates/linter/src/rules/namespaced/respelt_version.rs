@@ -1,9 +1,10 @@
 use std::collections::{HashMap, HashSet};
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::version::Version;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::version::Version;
+
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
     name: "namespaced/respelt-version",

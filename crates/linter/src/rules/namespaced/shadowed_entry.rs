@@ -1,21 +1,19 @@
 use std::collections::{BTreeMap, HashMap};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_base::model::canonical::{self, SerializationPurpose};
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineImageVersion, MachineType, VolumeType};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::schema;
+use cpcap_base::yaml::NodeId;
+use cpcap_gardener::merge;
 use serde_json::{Map, Value as Json};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::base::model::canonical::{self, SerializationPurpose};
-use crate::base::model::cloudprofile::{
-    CloudProfile, MachineImageVersion, MachineType, VolumeType,
-};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::model::schema;
-use crate::base::yaml::NodeId;
-use crate::gardener::merge;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
+use crate::rules::walk::VersionOwner;
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
 
 rule! {
     name: "namespaced/shadowed-entry",

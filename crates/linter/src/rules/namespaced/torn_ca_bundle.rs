@@ -1,6 +1,7 @@
-use crate::base::message::Message;
-use crate::gardener::merge;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+use cpcap_base::message::Message;
+use cpcap_gardener::merge;
+
+use crate::rules::{AdmissionView, FindingBuilder, Reporter};
 
 rule! {
     name: "namespaced/torn-ca-bundle",

@@ -1,6 +1,7 @@
+use cpcap_base::message::Message;
+
 use super::kubernetes::KubernetesOverrideErrorKind;
-use crate::base::message::Message;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
     name: "namespaced/unknown-kubernetes-version",

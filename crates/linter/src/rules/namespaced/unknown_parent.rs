@@ -1,7 +1,8 @@
-use crate::base::finding::MissingInput;
-use crate::base::model::object::ObjectKind;
-use crate::linter::rules::shoot::unknown_profile::{report_nonexistent, suggest_input};
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
+use cpcap_base::finding::MissingInput;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::rules::shoot::unknown_profile::{report_nonexistent, suggest_input};
+use crate::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 
 // It is an admission error only if the cluster was read, because the parent may exist there.
 rule! {

@@ -1,6 +1,7 @@
-use crate::base::model::object::ObjectKind;
-use crate::edit::replace_name;
-use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_edit::replace_name;
+
+use crate::rules::{FindingBuilder, NamespacedView, Reporter};
 
 rule! {
     name: "namespaced/unsupported-parent-kind",

@@ -2,15 +2,16 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::{DefaultedChild, MergedChild, ParentProfile};
-use crate::base::config::{Operation, Settings};
-use crate::base::model::canonical::SerializationPurpose;
-use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
-use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::path::Path;
-use crate::gardener::merge::{self, DroppedVersions};
-use crate::linter::rules::{WebhookMutation, paths};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::parents::{DefaultedChild, MergedChild, ParentProfile};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::model::canonical::SerializationPurpose;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineImage};
+use cpcap_base::model::namespaced::NamespacedCloudProfile;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::merge::{self, DroppedVersions};
+
+use crate::rules::{WebhookMutation, paths};
 
 #[derive(Clone, Copy, Debug)]
 pub struct StoredNamespaced<'a> {
@@ -55,7 +56,6 @@ impl<'a> NamespacedView<'a> {
     /// Whether the update is a no-op, for which the API server skips the checks against the parent.
     /// Compares the defaulted and prepared object with the defaulted stored one; absent and empty
     /// lists differ.
-    #[must_use]
     pub(crate) fn is_unchanged(&self) -> bool {
         let object = |item: &DecodedObject<'_>, dropped: Option<&DroppedVersions>| {
             merge::stored(item.raw(), dropped, SerializationPurpose::Compare)

@@ -1,10 +1,11 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::child::NamespacedProfileConfig::entries`]
-//! - [`crate::gardener::provider::azure::validate_machine_types`]
+//! - [`cpcap_gardener::provider::child::NamespacedProfileConfig::entries`]
+//! - [`cpcap_gardener::provider::azure::validate_machine_types`]
 
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,12 +1,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::gardener::capability::{BitLayout, RowCache, Vocabulary};
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::gardener::provider::lookup::FlavorCandidate;
-use crate::linter::rules::provider::{COMPARISONS, entry_path};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::{BitLayout, RowCache, Vocabulary};
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+use cpcap_gardener::provider::lookup::FlavorCandidate;
+
+use crate::rules::provider::{COMPARISONS, entry_path};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 use super::names;
 

@@ -1,14 +1,15 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::gcp::validate_entry`]
-//! - [`crate::gardener::provider::mapping::validate_regions`]
-//! - [`crate::gardener::provider::local::forbid_image`]
-//! - [`crate::gardener::provider::azure::validate_entry`]
-//! - [`crate::gardener::provider::regional::RegionalProvider::validate_entry`]
+//! - [`cpcap_gardener::provider::gcp::validate_entry`]
+//! - [`cpcap_gardener::provider::mapping::validate_regions`]
+//! - [`cpcap_gardener::provider::local::forbid_image`]
+//! - [`cpcap_gardener::provider::azure::validate_entry`]
+//! - [`cpcap_gardener::provider::regional::RegionalProvider::validate_entry`]
 
-use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::config::ProviderVersion;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,7 +1,8 @@
-//! Decided by [`crate::gardener::provider::metal::validate_update`].
+//! Decided by [`cpcap_gardener::provider::metal::validate_update`].
 
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 

@@ -1,10 +1,11 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::openstack::constraints::validate_class`]
-//! - [`crate::gardener::provider::openstack::settings::validate_storage_classes`]
+//! - [`cpcap_gardener::provider::openstack::constraints::validate_class`]
+//! - [`cpcap_gardener::provider::openstack::settings::validate_storage_classes`]
 
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 

@@ -1,16 +1,17 @@
 //! Decided by:
 //!
-//! - each use of [`crate::gardener::provider::shoots::ShootWebhookErrorKind::NotAllowed`]
-//! - [`crate::gardener::provider::openstack::shoots::check_server_group`]
-//! - [`crate::gardener::provider::metal::shoots::check_pools`]
+//! - each use of [`cpcap_gardener::provider::shoots::ShootWebhookErrorKind::NotAllowed`]
+//! - [`cpcap_gardener::provider::openstack::shoots::check_server_group`]
+//! - [`cpcap_gardener::provider::metal::shoots::check_pools`]
 
 use std::collections::HashSet;
 
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::gardener::provider::metal::shoots::lacks_automatic_version;
-use crate::gardener::shoot::ShootError;
-use crate::linter::rules::{FindingBuilder, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+use cpcap_gardener::provider::metal::shoots::lacks_automatic_version;
+use cpcap_gardener::shoot::ShootError;
+
+use crate::rules::{FindingBuilder, ShootView, messages};
 
 rule! {
     name: "provider/disallowed-in-shoot",
@@ -27,7 +28,7 @@ const NAMED: usize = 5;
 /// The label for the list of allowed values.
 const ALLOWED_LABEL: &str = "allowed values";
 
-pub(in crate::linter::rules) fn report_value(
+pub(in crate::rules) fn report_value(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     noun: &str,
@@ -79,7 +80,7 @@ pub(in crate::linter::rules) fn report_value(
     view.label_in_profile(report, span, ALLOWED_LABEL)
 }
 
-pub(in crate::linter::rules) fn report_missing_policy(
+pub(in crate::rules) fn report_missing_policy(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     allowed: &[&str],
@@ -93,7 +94,7 @@ pub(in crate::linter::rules) fn report_missing_policy(
     )
 }
 
-pub(in crate::linter::rules) fn report_removed_image(
+pub(in crate::rules) fn report_removed_image(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     image: &str,

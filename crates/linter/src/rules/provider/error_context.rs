@@ -2,13 +2,14 @@
 
 use std::cell::OnceCell;
 
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::gardener::provider::checks::ValidatingComponent;
-use crate::gardener::provider::fault::WebhookError;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView};
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_gardener::provider::checks::ValidatingComponent;
+use cpcap_gardener::provider::fault::WebhookError;
+
+use crate::rules::{FindingBuilder, ProviderConfigView};
 
 use super::mapping_index::MappingIndex;
 use super::names::{self, EnclosingEntries};

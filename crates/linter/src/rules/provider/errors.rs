@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Rule};
+use crate::rules::{FindingBuilder, ProviderConfigView, Rule};
 
 use super::error_context::ErrorContext;
 use super::{

@@ -1,12 +1,13 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::child::NamespacedProfileConfig::excess_architecture`]
-//! - [`crate::gardener::provider::child::NamespacedProfileConfig::excess_flavors`]
+//! - [`cpcap_gardener::provider::child::NamespacedProfileConfig::excess_architecture`]
+//! - [`cpcap_gardener::provider::child::NamespacedProfileConfig::excess_flavors`]
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::Capabilities;
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/flavor-without-architecture",

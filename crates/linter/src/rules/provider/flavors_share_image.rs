@@ -1,12 +1,13 @@
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::flavor_map::shared_images::{
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::flavor_map::shared_images::{
     MappedVersion, SharedImage, find_newly_shared_images,
 };
-use crate::gardener::flavor_map::succession::{Succession, have_same_major};
-use crate::gardener::matching::IndexedImageVersion;
-use crate::gardener::provider::config::ProviderVersion;
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_gardener::flavor_map::succession::{Succession, have_same_major};
+use cpcap_gardener::matching::IndexedImageVersion;
+use cpcap_gardener::provider::config::ProviderVersion;
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/flavors-share-image",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::provider::mapping::MappedVersion::forbid_flavors`].
+//! Decided by [`cpcap_gardener::provider::mapping::MappedVersion::forbid_flavors`].
 
-use crate::base::message::Message;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::FindingBuilder;
+use cpcap_base::message::Message;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::FindingBuilder;
 
 use super::error_context::ErrorContext;
 use super::names;

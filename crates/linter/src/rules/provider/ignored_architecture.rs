@@ -1,10 +1,11 @@
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::ArchitectureAt;
-use crate::linter::rules::provider::{entry_path, region_mapping};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::config::ArchitectureAt;
+
+use crate::rules::provider::{entry_path, region_mapping};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/ignored-architecture",

@@ -1,9 +1,10 @@
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::provider::azure::{ACCELERATED, NETWORKING};
+
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/ignored-networking-flag",

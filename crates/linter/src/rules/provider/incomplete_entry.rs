@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::metal::read_required_list`]
-//! - [`crate::gardener::provider::metal::validate_mirror`]
-//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`]
+//! - [`cpcap_gardener::provider::metal::read_required_list`]
+//! - [`cpcap_gardener::provider::metal::validate_mirror`]
+//! - the callers of [`cpcap_gardener::provider::fault::WebhookErrors::add_missing`]
 
-use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

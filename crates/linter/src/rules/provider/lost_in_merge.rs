@@ -1,13 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::message::Message;
-use crate::gardener::provider::config::{ArchitectureAt, ProviderVersion};
-use crate::gardener::provider::mapping::index_versions;
-use crate::gardener::provider::merge::{self, LostEntry};
-use crate::gardener::provider::part::ProviderConfigSection;
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::provider::config::{ArchitectureAt, ProviderVersion};
+use cpcap_gardener::provider::mapping::index_versions;
+use cpcap_gardener::provider::merge::{self, LostEntry};
+use cpcap_gardener::provider::part::ProviderConfigSection;
+
+use crate::rules::provider::entry_path;
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 use super::names;
 

@@ -1,13 +1,14 @@
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::model::cursor::Spanned;
-use crate::base::yaml::template;
-use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::lookup::cloud_syntax::find_syntax_error;
-use crate::gardener::provider::lookup::references::list_references;
-use crate::gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, is_example};
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::yaml::template;
+use cpcap_gardener::provider::config::ProviderVersion;
+use cpcap_gardener::provider::lookup::cloud_syntax::find_syntax_error;
+use cpcap_gardener::provider::lookup::references::list_references;
+use cpcap_gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, is_example};
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/malformed-artifact",

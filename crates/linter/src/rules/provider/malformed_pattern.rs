@@ -1,7 +1,8 @@
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::gardener::provider::pattern;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::provider::pattern;
+
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/malformed-pattern",

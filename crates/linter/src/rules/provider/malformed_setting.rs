@@ -1,16 +1,17 @@
 //! Decided by:
 //!
-//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::add_malformed`]
-//! - [`crate::gardener::provider::azure::validate_domain_counts`]
-//! - each use of [`crate::gardener::provider::fault::WebhookErrorKind::NotAllowed`]
-//! - [`crate::gardener::provider::metal::validate_controller_versions`]
-//! - [`crate::gardener::provider::vsphere::validate_region`]
-//! - [`crate::gardener::provider::openstack::constraints::validate_class_text`]
-//! - [`crate::gardener::provider::metal::validate_isolation`]
+//! - the callers of [`cpcap_gardener::provider::fault::WebhookErrors::add_malformed`]
+//! - [`cpcap_gardener::provider::azure::validate_domain_counts`]
+//! - each use of [`cpcap_gardener::provider::fault::WebhookErrorKind::NotAllowed`]
+//! - [`cpcap_gardener::provider::metal::validate_controller_versions`]
+//! - [`cpcap_gardener::provider::vsphere::validate_region`]
+//! - [`cpcap_gardener::provider::openstack::constraints::validate_class_text`]
+//! - [`cpcap_gardener::provider::metal::validate_isolation`]
 
-use crate::base::model::cursor::Spanned;
-use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, edit, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_gardener::provider::fault::{ValueFormat, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 

@@ -4,19 +4,20 @@
 use std::cell::{Cell, OnceCell};
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor, MachineImageVersion};
-use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
-use crate::base::model::version::Version as ParsedVersion;
-use crate::base::source::Span;
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
-use crate::gardener::provider::fault::ImageVersionName;
-use crate::gardener::provider::mapping::{
+use cpcap_base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor, MachineImageVersion};
+use cpcap_base::model::path::{FieldPath, PathStep, element};
+use cpcap_base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
+use cpcap_base::model::version::Version as ParsedVersion;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
+use cpcap_gardener::provider::fault::ImageVersionName;
+use cpcap_gardener::provider::mapping::{
     ImageMapping, MappedImage, VersionsByName, index_versions,
 };
-use crate::linter::rules::capability::misspelled_definition::Misspellings;
-use crate::linter::rules::{ProviderConfigView, messages};
+
+use crate::rules::capability::misspelled_definition::Misspellings;
+use crate::rules::{ProviderConfigView, messages};
 
 use super::names;
 

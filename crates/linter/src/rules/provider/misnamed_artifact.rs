@@ -1,10 +1,11 @@
 use std::collections::{HashMap, HashSet};
 
-use crate::base::model::schema::extensions::local;
-use crate::base::model::version::Version;
-use crate::gardener::provider::config::{ImageReference, ProviderVersion};
-use crate::linter::rules::provider::{entry_path, named_capabilities};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::model::schema::extensions::local;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::provider::config::{ImageReference, ProviderVersion};
+
+use crate::rules::provider::{entry_path, named_capabilities};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/misnamed-artifact",

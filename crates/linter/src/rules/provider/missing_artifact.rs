@@ -1,12 +1,13 @@
 //! Decided by:
 //!
-//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`]
-//! - [`crate::gardener::provider::azure::validate_entry`]
-//! - [`crate::gardener::provider::gcp::validate_entry`]
-//! - [`crate::gardener::provider::azure::validate_references`]
+//! - the callers of [`cpcap_gardener::provider::fault::WebhookErrors::add_missing`]
+//! - [`cpcap_gardener::provider::azure::validate_entry`]
+//! - [`cpcap_gardener::provider::gcp::validate_entry`]
+//! - [`cpcap_gardener::provider::azure::validate_references`]
 
-use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,10 +1,11 @@
-//! Decided by the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`].
+//! Decided by the callers of [`cpcap_gardener::provider::fault::WebhookErrors::add_missing`].
 
-use crate::base::message::Message;
-use crate::base::model::cursor::Cursor;
-use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
-use crate::gardener::provider::part::CONFIG_KIND;
-use crate::linter::rules::FindingBuilder;
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
+use cpcap_gardener::provider::part::CONFIG_KIND;
+
+use crate::rules::FindingBuilder;
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::provider::regional::require_regions`].
+//! Decided by [`cpcap_gardener::provider::regional::require_regions`].
 
-use crate::base::message::Message;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,16 +1,16 @@
 //! Rules for `providerConfig` and the provider extensions' webhooks.
 
-pub(crate) mod already_in_parent;
+pub mod already_in_parent;
 pub(crate) mod ambiguous_artifacts;
 mod both_formats;
 mod changed_setting;
 mod conflicting_settings;
 pub(super) mod disallowed_in_shoot;
 mod error_context;
-pub(crate) mod errors;
+pub mod errors;
 pub(super) mod excess_flavor;
 mod flavor_without_architecture;
-pub(crate) mod flavors_share_image;
+pub mod flavors_share_image;
 pub(crate) mod flavors_without_vocabulary;
 mod ignored_architecture;
 mod ignored_networking_flag;
@@ -20,14 +20,14 @@ mod malformed_artifact;
 mod malformed_pattern;
 mod malformed_setting;
 mod mapping_index;
-pub(crate) mod misnamed_artifact;
-pub(crate) mod missing_artifact;
+pub mod misnamed_artifact;
+pub mod missing_artifact;
 pub(crate) mod missing_config;
 pub(crate) mod missing_region;
 mod named_capabilities;
 mod names;
 mod networking_never_accelerated;
-pub(crate) mod no_artifact;
+pub mod no_artifact;
 mod no_bastion_artifact;
 pub(crate) mod not_in_child;
 pub(crate) mod not_in_profile;
@@ -42,15 +42,15 @@ pub(crate) mod regional_fallback;
 mod repeated_entry;
 mod repeated_setting;
 pub(crate) mod shared_artifact;
-pub(crate) mod uncertain_rejection;
+pub mod uncertain_rejection;
 mod unchecked_in_child;
 pub(super) mod unknown_architecture;
 pub(super) mod unknown_region;
-pub(crate) mod unknown_type;
+pub mod unknown_type;
 mod unlisted;
-pub(crate) mod unmapped_flavor;
+pub mod unmapped_flavor;
 pub(crate) mod unmapped_image;
-pub(crate) mod unmapped_version;
+pub mod unmapped_version;
 pub(crate) mod unregistered_capability;
 mod unserved;
 pub(super) mod unsupported_pool_setting;
@@ -61,8 +61,9 @@ pub(crate) mod unwrapped_flavor;
 pub(crate) mod view;
 mod wrong_kind;
 
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::FieldDependencies;
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[

@@ -2,14 +2,16 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::base::hardware_words::split_words;
-use crate::base::model::cloudprofile::Capability;
-use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
-use crate::gardener::hardware::{CapabilityMeaning, Property};
-use crate::gardener::provider::azure::NETWORKING;
-use crate::gardener::provider::config::ProviderVersion;
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::hardware_words::split_words;
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values, traits};
+use cpcap_gardener::hardware::{CapabilityMeaning, Property};
+use cpcap_gardener::provider::azure::NETWORKING;
+use cpcap_gardener::provider::config::ProviderVersion;
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 pub(super) fn report_contradictions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let mut common_words = HashMap::new();
@@ -94,7 +96,7 @@ pub(super) fn report_omissions(view: &ProviderConfigView<'_>, reporter: &mut Rep
             let architectures = view.vocabulary.defaulted(&found.3.capabilities, ARCHITECTURE);
             (architectures.unwrap_or_default().first().map(|value| value.value), found)
         });
-        for (_, members) in messages::group_by_key(by_architecture) {
+        for (_, members) in group_by_key(by_architecture) {
             let omitters: Vec<_> = members
                 .iter()
                 .filter(|(.., flavor)| declared_values(&flavor.capabilities, capability).is_empty())

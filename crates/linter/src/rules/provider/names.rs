@@ -1,12 +1,13 @@
 //! Message fragments for provider findings, and lookups of `providerConfig` entries by path.
 
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::base::model::schema::extensions::local;
-use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
-use crate::gardener::provider::fault::ImageVersionName;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{ProviderConfigView, messages};
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::model::path::{FieldPath, PathStep, element};
+use cpcap_base::model::schema::extensions::local;
+use cpcap_gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
+use cpcap_gardener::provider::fault::ImageVersionName;
+
+use crate::rules::walk::VersionOwner;
+use crate::rules::{ProviderConfigView, messages};
 
 /// Describes an image or image version.
 pub(super) fn describe_version(key: ImageVersionName<'_>) -> String {

@@ -1,7 +1,8 @@
-use crate::base::model::path::FieldPath;
-use crate::gardener::provider::azure::NETWORKING;
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::provider::azure::NETWORKING;
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/networking-never-accelerated",

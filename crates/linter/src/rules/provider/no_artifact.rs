@@ -1,16 +1,17 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::path::FieldPath;
-use crate::base::model::version::Version;
-use crate::base::source::Span;
-use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
-use crate::gardener::provider::config::ProviderFlavor;
-use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
-use crate::gardener::provider::lookup::references::list_references;
-use crate::linter::rules::provider::unserved::{LookupChecker, LookupFailureKind};
-use crate::linter::rules::provider::{lost_in_merge, names, region_gaps};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::model::cloudprofile::MachineImageVersion;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::version::Version;
+use cpcap_base::source::Span;
+use cpcap_gardener::matching::{IndexedImageVersion, MachineClassId};
+use cpcap_gardener::provider::config::ProviderFlavor;
+use cpcap_gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
+use cpcap_gardener::provider::lookup::references::list_references;
+
+use crate::rules::provider::unserved::{LookupChecker, LookupFailureKind};
+use crate::rules::provider::{lost_in_merge, names, region_gaps};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/no-artifact",

@@ -1,11 +1,12 @@
 use std::collections::HashSet;
 
-use crate::analysis::messages::{self, artifacts, bastion as bastion_messages};
-use crate::base::message::Message;
-use crate::gardener::matching::{regions_without_machine_type, select_bastion};
-use crate::gardener::provider::lookup::NoArtifact;
-use crate::linter::rules::selection::names;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter};
+use cpcap_analysis::messages::{self, artifacts, bastion as bastion_messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::matching::{regions_without_machine_type, select_bastion};
+use cpcap_gardener::provider::lookup::NoArtifact;
+
+use crate::rules::selection::names;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter};
 
 use super::names::describe_names;
 use super::no_artifact;

@@ -1,12 +1,13 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::child::NamespacedProfileConfig::entries`]
-//! - [`crate::gardener::provider::azure::validate_machine_types`]
+//! - [`cpcap_gardener::provider::child::NamespacedProfileConfig::entries`]
+//! - [`cpcap_gardener::provider::azure::validate_machine_types`]
 
-use crate::base::message::Message;
-use crate::base::model::version::Version;
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView};
+use cpcap_base::message::Message;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, ProviderConfigView};
 
 use super::error_context::ErrorContext;
 use super::unlisted::{self, UnlistedEntry};

@@ -1,10 +1,11 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
-//! - [`crate::gardener::provider::vsphere::validate_machine_types`]
+//! - [`cpcap_gardener::provider::legacy_only::KnownVersions::validate_image`]
+//! - [`cpcap_gardener::provider::vsphere::validate_machine_types`]
 
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::FindingBuilder;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::FindingBuilder;
 
 use super::error_context::ErrorContext;
 use super::unlisted::{self, UnlistedEntry};

@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::provider::mapping::validate_flavor`].
+//! Decided by [`cpcap_gardener::provider::mapping::validate_flavor`].
 
-use crate::base::message::Message;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::openstack::allow_only_images`]
-//! - [`crate::gardener::provider::azure::forbid_parent_fields`]
+//! - [`cpcap_gardener::provider::openstack::allow_only_images`]
+//! - [`cpcap_gardener::provider::azure::forbid_parent_fields`]
 
-use crate::base::message::Message;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

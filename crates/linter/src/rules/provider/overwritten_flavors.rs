@@ -1,12 +1,13 @@
-use crate::analysis::resolution::replaced_flavors::has_replaced_flavors;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::gardener::capability::{BitLayout, Vocabulary};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_analysis::resolution::replaced_flavors::has_replaced_flavors;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::{Flavor, MachineImageVersion};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::{BitLayout, Vocabulary};
+
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/overwritten-flavors",

@@ -2,14 +2,15 @@
 
 use std::collections::HashSet;
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::{is_location_typo, near_miss};
-use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::IndexedImageVersion;
-use crate::gardener::provider::config::{ProviderFlavor, ProviderVersion, RegionMapping};
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::spelling::{is_location_typo, near_miss};
+use cpcap_gardener::capability::CapabilityRow;
+use cpcap_gardener::matching::IndexedImageVersion;
+use cpcap_gardener::provider::config::{ProviderFlavor, ProviderVersion, RegionMapping};
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, messages};
 
 /// Lists the entries for a version in the object's own `providerConfig`, each with its path.
 fn list_entries<'a>(

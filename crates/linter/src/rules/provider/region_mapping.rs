@@ -1,7 +1,7 @@
 //! Iterates over a version's region mappings in both formats. Paths are built only for findings.
 
-use crate::base::model::path::FieldPath;
-use crate::gardener::provider::config::{ProviderVersion, RegionMapping};
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::provider::config::{ProviderVersion, RegionMapping};
 
 /// The position of a region mapping within its version.
 #[derive(Clone, Copy, Debug)]

@@ -1,9 +1,10 @@
 //! Per-region `providerConfig` settings, such as Azure fault domains and OpenStack floating pools.
 //! See `region_mapping` for images.
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::ProviderConfigView;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::ProviderConfigView;
 
 #[derive(Debug)]
 pub(super) struct RegionalSettings<'t> {

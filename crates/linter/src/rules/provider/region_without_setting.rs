@@ -1,11 +1,12 @@
 use std::collections::HashSet;
 
-use crate::base::message::Message;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::extensions::openstack;
-use crate::linter::rules::provider::{region_setting, unknown_region};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::extensions::openstack;
+
+use crate::rules::provider::{region_setting, unknown_region};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 use super::names;
 

@@ -1,13 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::message::Message;
-use crate::base::short_strings::strings_equal;
-use crate::gardener::flavor_map::RegionalResult;
-use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
-use crate::gardener::provider::config::ProviderVersion;
-use crate::linter::rules::provider::{COMPARISONS, names, region_gaps};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::short_strings::strings_equal;
+use cpcap_gardener::flavor_map::RegionalResult;
+use cpcap_gardener::image_selection::Fallback;
+use cpcap_gardener::matching::{IndexedImageVersion, MachineClassId};
+use cpcap_gardener::provider::config::ProviderVersion;
+
+use crate::rules::provider::{COMPARISONS, names, region_gaps};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/regional-fallback",

@@ -1,14 +1,15 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-use crate::base::message::Message;
-use crate::base::short_strings::strings_equal;
-use crate::base::source::Span;
-use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
-use crate::gardener::provider::lookup::EntrySelection;
-use crate::linter::rules::provider::region_mapping::MappingPosition;
-use crate::linter::rules::provider::{entry_path, image_path, lost_in_merge};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_base::short_strings::strings_equal;
+use cpcap_base::source::Span;
+use cpcap_gardener::provider::config::{ArchitectureAt, RegionMapping};
+use cpcap_gardener::provider::lookup::EntrySelection;
+
+use crate::rules::provider::region_mapping::MappingPosition;
+use crate::rules::provider::{entry_path, image_path, lost_in_merge};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/repeated-entry",

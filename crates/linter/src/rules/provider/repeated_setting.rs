@@ -1,12 +1,13 @@
 //! Decided by:
 //!
-//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::require_unique`]
-//! - [`crate::gardener::provider::metal::validate_controller_versions`]
-//! - [`crate::gardener::provider::openstack::constraints::validate_classes`]
+//! - the callers of [`cpcap_gardener::provider::fault::WebhookErrors::require_unique`]
+//! - [`cpcap_gardener::provider::metal::validate_controller_versions`]
+//! - [`cpcap_gardener::provider::openstack::constraints::validate_classes`]
 
-use crate::base::source::Span;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 

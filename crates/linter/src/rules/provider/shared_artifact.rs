@@ -1,17 +1,17 @@
 use std::collections::HashMap;
 
-use foldhash::HashSetExt as _;
-
-use crate::base::model::shared_list::Referencing;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::lookup::architectures::list_uses;
-use crate::gardener::provider::lookup::references::{
+use cpcap_base::model::shared_list::Referencing;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::provider::config::ProviderVersion;
+use cpcap_gardener::provider::lookup::architectures::list_uses;
+use cpcap_gardener::provider::lookup::references::{
     ReferenceUse, are_different_releases, list_references,
 };
-use crate::linter::rules::provider::entry_path;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use foldhash::HashSetExt as _;
+
+use crate::rules::provider::entry_path;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/shared-artifact",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::decision::decide_admission`].
+//! Decided by [`cpcap_gardener::shoot::decision::decide_admission`].
 //!
 //! An unknown field may lift a restriction, but these stay errors:
 //!
@@ -10,14 +10,15 @@
 //! - A forbidden update of a value in a Shoot, if the unknown field does not change.
 //! - An error that a change introduces, if the field is tolerated only because the base has it.
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::config::Preview;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::path::FieldPath;
-use crate::gardener::apply::field_at;
-use crate::gardener::field_support::FieldSupport;
-use crate::gardener::shoot::validation::UncertainViolation;
-use crate::linter::rules::shoot::violations::report_violation;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::config::Preview;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::field_support::FieldSupport;
+use cpcap_gardener::shoot::validation::UncertainViolation;
+
+use crate::rules::shoot::violations::report_violation;
 
 rule! {
     name: "provider/uncertain-rejection",

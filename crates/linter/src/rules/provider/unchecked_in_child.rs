@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::gardener::provider::fault::{MissingProviderField, WebhookError, WebhookErrorKind};
-use crate::linter::rules::provider::names;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::provider::fault::{MissingProviderField, WebhookError, WebhookErrorKind};
+
+use crate::rules::provider::names;
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
     name: "provider/unchecked-in-child",

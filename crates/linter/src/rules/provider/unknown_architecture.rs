@@ -1,10 +1,11 @@
-//! Decided by [`crate::gardener::provider::mapping::validate_architecture`].
+//! Decided by [`cpcap_gardener::provider::mapping::validate_architecture`].
 
-use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::capability::architecture;
-use crate::linter::rules::{FindingBuilder, edit, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_gardener::capability::ARCHITECTURES;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::capability::architecture;
+use crate::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 

@@ -1,14 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::base::finding::Severity;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::is_location_typo;
-use crate::base::short_strings::strings_equal;
-use crate::base::sort::StableSort as _;
-use crate::gardener::provider::config::RegionMapping;
-use crate::linter::rules::provider::{entry_path, region_gaps, region_mapping, region_setting};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, messages};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::spelling::is_location_typo;
+use cpcap_base::short_strings::strings_equal;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::provider::config::RegionMapping;
+
+use crate::rules::provider::{entry_path, region_gaps, region_mapping, region_setting};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, messages};
 
 use super::names::{describe_names, is_or_are};
 

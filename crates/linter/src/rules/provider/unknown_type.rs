@@ -1,9 +1,10 @@
-use crate::base::config::ProviderRules;
-use crate::base::finding::Severity;
-use crate::base::model::cursor::Cursor;
-use crate::edit::replace_scalar;
-use crate::gardener::provider;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::config::ProviderRules;
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_edit::replace_scalar;
+use cpcap_gardener::provider;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule! {
     name: "provider/unknown-type",

@@ -1,9 +1,10 @@
 //! `providerConfig` entries that have no counterpart in the profile.
 
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::gardener::provider::fault::ImageVersionName;
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, edit, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_gardener::provider::fault::ImageVersionName;
+
+use crate::rules::{FindingBuilder, ProviderConfigView, edit, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

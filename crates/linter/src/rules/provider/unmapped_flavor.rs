@@ -1,16 +1,17 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::mapping::CoreVersion::report_unmapped_architecture`]
-//! - [`crate::gardener::provider::child::NamespacedProfileConfig::missing_flavor`]
-//! - [`crate::gardener::provider::mapping::CoreVersion::flavors`]
+//! - [`cpcap_gardener::provider::mapping::CoreVersion::report_unmapped_architecture`]
+//! - [`cpcap_gardener::provider::child::NamespacedProfileConfig::missing_flavor`]
+//! - [`cpcap_gardener::provider::mapping::CoreVersion::flavors`]
 
 use std::collections::BTreeSet;
 
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::Capabilities;
-use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_gardener::provider::config::{ArchitectureAt, RegionMapping};
+use cpcap_gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,10 +1,11 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::child::NamespacedProfileConfig::versions`]
-//! - [`crate::gardener::provider::mapping::compare_images`]
+//! - [`cpcap_gardener::provider::child::NamespacedProfileConfig::versions`]
+//! - [`cpcap_gardener::provider::mapping::compare_images`]
 
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

@@ -1,14 +1,15 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::mapping::CoreVersion::unmapped`]
-//! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
+//! - [`cpcap_gardener::provider::mapping::CoreVersion::unmapped`]
+//! - [`cpcap_gardener::provider::legacy_only::KnownVersions::validate_image`]
 
-use crate::base::model::cursor::Spanned;
-use crate::base::model::spelling::differs_by_one_typo;
-use crate::base::model::version::Version;
-use crate::edit::replace_scalar;
-use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::spelling::differs_by_one_typo;
+use cpcap_base::model::version::Version;
+use cpcap_edit::replace_scalar;
+use cpcap_gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;

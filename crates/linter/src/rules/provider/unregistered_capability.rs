@@ -1,11 +1,12 @@
-//! Decided by [`crate::gardener::provider::mapping::validate_flavor`].
+//! Decided by [`cpcap_gardener::provider::mapping::validate_flavor`].
 
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::declared_values;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::capability::suggest_worker_preview;
-use crate::linter::rules::{FindingBuilder, edit, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::capability::suggest_worker_preview;
+use crate::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 

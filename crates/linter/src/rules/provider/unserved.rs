@@ -3,11 +3,12 @@
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
-use crate::gardener::flavor_map::{FlavorMap, MapCell};
-use crate::gardener::matching::{MachineClass, MachineClassId, PairVerdict};
-use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
-use crate::linter::rules::ProviderConfigView;
-use crate::linter::rules::provider::COMPARISONS;
+use cpcap_gardener::flavor_map::{FlavorMap, MapCell};
+use cpcap_gardener::matching::{MachineClass, MachineClassId, PairVerdict};
+use cpcap_gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
+
+use crate::rules::ProviderConfigView;
+use crate::rules::provider::COMPARISONS;
 
 /// The reason for a failed lookup, by which findings are grouped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::metal::shoots::check_pools`]
-//! - [`crate::gardener::provider::openstack::shoots::check_server_group`]
+//! - [`cpcap_gardener::provider::metal::shoots::check_pools`]
+//! - [`cpcap_gardener::provider::openstack::shoots::check_server_group`]
 
-use crate::base::message::Message;
-use crate::gardener::shoot::ShootError;
-use crate::linter::rules::{FindingBuilder, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::shoot::ShootError;
+
+use crate::rules::{FindingBuilder, ShootView, messages};
 
 rule! {
     name: "provider/unsupported-pool-setting",
@@ -16,7 +17,7 @@ rule! {
     check: ShootError,
 }
 
-pub(in crate::linter::rules) fn report_field(
+pub(in crate::rules) fn report_field(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     field: &str,
@@ -28,7 +29,7 @@ pub(in crate::linter::rules) fn report_field(
     report(error, &problem).help(format!("remove `{field}`"))
 }
 
-pub(in crate::linter::rules) fn report_zones(
+pub(in crate::rules) fn report_zones(
     view: &ShootView<'_>,
     error: &ShootError<'_>,
     zones: usize,

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::provider::metal::validate`]
-//! - [`crate::gardener::provider::hcloud::validate`]
+//! - [`cpcap_gardener::provider::metal::validate`]
+//! - [`cpcap_gardener::provider::hcloud::validate`]
 
-use crate::base::model::cursor::Spanned;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::{FindingBuilder, edit, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 

@@ -1,9 +1,10 @@
-use crate::base::model::cursor::Spanned;
-use crate::gardener::provider::config::ProviderImage;
-use crate::gardener::provider::fault::{WebhookError, WebhookErrorKind};
-use crate::gardener::provider::mapping::group_versions_by_image;
-use crate::linter::rules::provider::{entry_path, image_path};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_gardener::provider::config::ProviderImage;
+use cpcap_gardener::provider::fault::{WebhookError, WebhookErrorKind};
+use cpcap_gardener::provider::mapping::group_versions_by_image;
+
+use crate::rules::provider::{entry_path, image_path};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 use super::names;
 

@@ -1,10 +1,11 @@
 use std::collections::BTreeSet;
 
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::path::FieldPath;
-use crate::gardener::provider::fault::WebhookErrorKind;
-use crate::linter::rules::provider::{region_setting, unknown_region};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter};
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::provider::fault::WebhookErrorKind;
+
+use crate::rules::provider::{region_setting, unknown_region};
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter};
 
 use super::names::{describe_names, is_or_are};
 

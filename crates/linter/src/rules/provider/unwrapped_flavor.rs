@@ -1,11 +1,12 @@
-use crate::base::finding::Edit;
-use crate::base::message::Message;
-use crate::base::model::shape::ShapeProblem;
-use crate::base::yaml::{NodeId, NodeKind, Tree};
-use crate::edit::nest_entries;
-use crate::linter::rules::schema::location::{find_flavor, flavor_path};
-use crate::linter::rules::schema::select_unwrapped_capabilities;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages};
+use cpcap_base::finding::Edit;
+use cpcap_base::message::Message;
+use cpcap_base::model::shape::ShapeProblem;
+use cpcap_base::yaml::{NodeId, NodeKind, Tree};
+use cpcap_edit::nest_entries;
+
+use crate::rules::schema::location::{find_flavor, flavor_path};
+use crate::rules::schema::select_unwrapped_capabilities;
+use crate::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
 rule! {
     name: "provider/unwrapped-flavor",

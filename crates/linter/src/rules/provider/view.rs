@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
-use crate::analysis::resolution::parents::ParentProfile;
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Cursor;
-use crate::base::source::Span;
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::flavor_map::{FlavorMap, MapEvidence};
-use crate::gardener::matching::Matcher;
-use crate::gardener::provider::config::{ProviderImage, ProviderVersion};
-use crate::gardener::provider::fault::WebhookError;
-use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::provider::part::{ProviderConfigSection, Undecodable};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
+use cpcap_analysis::resolution::parents::ParentProfile;
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::flavor_map::{FlavorMap, MapEvidence};
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::provider::config::{ProviderImage, ProviderVersion};
+use cpcap_gardener::provider::fault::WebhookError;
+use cpcap_gardener::provider::lookup::Catalog;
+use cpcap_gardener::provider::part::{ProviderConfigSection, Undecodable};
 
 /// A CloudProfile or NamespacedCloudProfile and its `providerConfig`.
 #[derive(Debug)]
@@ -50,7 +50,6 @@ pub struct ProviderConfigView<'a> {
 
 impl<'a> ProviderConfigView<'a> {
     /// The provider's display name.
-    #[must_use]
     pub(crate) fn title(&self) -> &'static str {
         self.provided.provider.title
     }

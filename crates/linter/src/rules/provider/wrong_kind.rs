@@ -1,12 +1,13 @@
-use crate::base::finding::Edit;
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Span;
-use crate::edit::{prepend_entries, replace_scalar};
-use crate::gardener::provider::checks::ValidatingComponent;
-use crate::gardener::provider::part::{CONFIG_KIND, ProviderConfigSection, Undecodable};
-use crate::gardener::provider::{self, Provider};
-use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use cpcap_base::finding::Edit;
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Span;
+use cpcap_edit::{prepend_entries, replace_scalar};
+use cpcap_gardener::provider::checks::ValidatingComponent;
+use cpcap_gardener::provider::part::{CONFIG_KIND, ProviderConfigSection, Undecodable};
+use cpcap_gardener::provider::{self, Provider};
+
+use crate::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 use super::names;
 

@@ -1,10 +1,11 @@
 use std::sync::LazyLock;
 
-use crate::base::model::quantity::{Quantity, trimmed};
-use crate::base::model::schema::{self, Shape};
-use crate::base::yaml::NodeValue;
-use crate::linter::rules::schema::walk::{self, ShapeFilter};
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::model::quantity::{Quantity, trimmed};
+use cpcap_base::model::schema::{self, Shape};
+use cpcap_base::yaml::NodeValue;
+
+use crate::rules::schema::walk::{self, ShapeFilter};
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "schema/empty-quantity",

@@ -1,6 +1,7 @@
-use crate::analysis::landscape::kustomize::PatchEvidence;
-use crate::base::finding::{Finding, Severity};
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages};
+use cpcap_analysis::landscape::kustomize::PatchEvidence;
+use cpcap_base::finding::{Finding, Severity};
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
 rule! {
     name: "schema/kustomize-patch",

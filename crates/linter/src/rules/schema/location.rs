@@ -2,13 +2,14 @@
 
 use std::ops::Range;
 
-use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::base::model::schema::{self, Shape, Type};
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeKind, NodeValue, Style, Tree};
-use crate::gardener::provider::part::ProviderConfigSection;
-use crate::linter::rules::{ObjectView, messages};
+use cpcap_base::model::path::{FieldPath, PathStep, element};
+use cpcap_base::model::schema::{self, Shape, Type};
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Style, Tree};
+use cpcap_gardener::provider::part::ProviderConfigSection;
+
+use crate::rules::{ObjectView, messages};
 
 /// An object that encloses a value.
 #[derive(Clone, Debug)]
@@ -131,10 +132,7 @@ pub(crate) fn is_plain(tree: &Tree<'_>, node: NodeId) -> bool {
 
 /// Whether an unknown flavor field looks like a capability: a list of strings whose name resembles
 /// none of the flavor's fields.
-pub(in crate::linter::rules) fn is_unwrapped(
-    view: &ObjectView<'_>,
-    problem: &ShapeProblem,
-) -> bool {
+pub(in crate::rules) fn is_unwrapped(view: &ObjectView<'_>, problem: &ShapeProblem) -> bool {
     let ShapeKind::UnknownField { name, .. } = &problem.kind else {
         return false;
     };

@@ -2,17 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::{self, Field, Shape, Type};
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::model::spelling::{differs_by_one_typo, near};
-use crate::gardener::misplaced_fields::{TypedPath, find_adjacent_field};
-use crate::gardener::provider;
-use crate::linter::rules::ObjectView;
-use crate::linter::rules::schema::location::{
-    EnclosingObject, enclosing_objects, find_object_type,
-};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::{self, Field, Shape, Type};
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::model::spelling::{differs_by_one_typo, near};
+use cpcap_gardener::misplaced_fields::{TypedPath, find_adjacent_field};
+use cpcap_gardener::provider;
+
+use crate::rules::ObjectView;
+use crate::rules::schema::location::{EnclosingObject, enclosing_objects, find_object_type};
 
 /// The place where a misplaced field belongs.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,9 +1,10 @@
-use crate::base::model::duration::DurationError;
-use crate::base::model::shape::ShapeKind;
-use crate::base::yaml::NodeValue;
-use crate::linter::rules::schema::location::{substring_span, unquoted_span};
-use crate::linter::rules::schema::select_problems;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit};
+use cpcap_base::model::duration::DurationError;
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_base::yaml::NodeValue;
+
+use crate::rules::schema::location::{substring_span, unquoted_span};
+use crate::rules::schema::select_problems;
+use crate::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
 rule! {
     name: "schema/malformed-duration",

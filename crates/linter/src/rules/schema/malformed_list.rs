@@ -1,8 +1,9 @@
-use crate::analysis::landscape::{OtherDocument, OtherKind};
-use crate::base::message::Message;
-use crate::base::model::object::ListFault;
-use crate::base::yaml;
-use crate::linter::rules::{FindingBuilder, Reporter};
+use cpcap_analysis::landscape::{OtherDocument, OtherKind};
+use cpcap_base::message::Message;
+use cpcap_base::model::object::ListFault;
+use cpcap_base::yaml;
+
+use crate::rules::{FindingBuilder, Reporter};
 
 rule! {
     name: "schema/malformed-list",

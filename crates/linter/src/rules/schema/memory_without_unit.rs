@@ -1,7 +1,8 @@
-use crate::analysis::messages::quoted;
-use crate::base::model::cloudprofile::MachineType;
-use crate::edit::quote_like;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit, walk};
+use cpcap_analysis::messages::quoted;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_edit::quote_like;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter, edit, walk};
 
 rule! {
     name: "schema/memory-without-unit",

@@ -1,10 +1,11 @@
-use crate::base::message::Message;
-use crate::base::model::shape::ShapeKind;
-use crate::gardener::field_support::join_advice;
-use crate::linter::rules::schema::location::enclosing_objects;
-use crate::linter::rules::schema::lookup::{self, CorrectLocation};
-use crate::linter::rules::schema::{describe_workaround, select_problems, unknown_field};
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::message::Message;
+use cpcap_base::model::shape::ShapeKind;
+use cpcap_gardener::field_support::join_advice;
+
+use crate::rules::schema::location::enclosing_objects;
+use crate::rules::schema::lookup::{self, CorrectLocation};
+use crate::rules::schema::{describe_workaround, select_problems, unknown_field};
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "schema/misplaced-field",

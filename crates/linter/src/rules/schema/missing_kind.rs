@@ -1,7 +1,8 @@
-use crate::analysis::landscape::{OtherDocument, OtherKind};
-use crate::base::message::Message;
-use crate::base::model::object::API_VERSION;
-use crate::linter::rules::{FindingBuilder, Reporter};
+use cpcap_analysis::landscape::{OtherDocument, OtherKind};
+use cpcap_base::message::Message;
+use cpcap_base::model::object::API_VERSION;
+
+use crate::rules::{FindingBuilder, Reporter};
 
 rule! {
     name: "schema/missing-kind",

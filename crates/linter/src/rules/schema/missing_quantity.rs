@@ -1,9 +1,10 @@
-use crate::analysis::resolution::effective_profile::ProfileObjects;
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::base::yaml::NodeValue;
-use crate::edit::insert_entry_after;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
+use cpcap_analysis::resolution::effective_profile::ProfileObjects;
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_base::yaml::NodeValue;
+use cpcap_edit::insert_entry_after;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
 
 rule! {
     name: "schema/missing-quantity",

@@ -10,28 +10,29 @@ mod malformed_quantity;
 mod malformed_time;
 pub(crate) mod memory_without_unit;
 pub(crate) mod misplaced_field;
-pub(crate) mod missing_kind;
+pub mod missing_kind;
 mod missing_quantity;
 mod null_entry;
 mod number_out_of_range;
-pub(crate) mod renamed_field;
+pub mod renamed_field;
 mod retired_group;
 
 mod type_mismatch;
-pub(crate) mod unknown_field;
+pub mod unknown_field;
 pub(crate) mod unknown_group;
 mod unknown_kind;
 mod unknown_version;
 mod walk;
 mod wrapped_flavor;
-pub(crate) mod wrong_type;
+pub mod wrong_type;
 
-use crate::base::model::path::FieldPath;
-use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::gardener::field_support::DecodedSection;
-use crate::gardener::release_fields::find_field_change;
-use crate::gardener::renamed_fields::find_rename;
-use crate::linter::rules::{FieldDependencies, ObjectView, Rule};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
+use cpcap_gardener::field_support::DecodedSection;
+use cpcap_gardener::release_fields::find_field_change;
+use cpcap_gardener::renamed_fields::find_rename;
+
+use crate::rules::{FieldDependencies, ObjectView, Rule};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);

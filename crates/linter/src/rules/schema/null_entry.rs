@@ -1,8 +1,9 @@
-use crate::base::model::schema::{self, Shape};
-use crate::base::source::Span;
-use crate::base::yaml::NodeValue;
-use crate::linter::rules::schema::walk;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::model::schema::{self, Shape};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::NodeValue;
+
+use crate::rules::schema::walk;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "schema/null-entry",

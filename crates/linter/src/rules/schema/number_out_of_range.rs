@@ -1,6 +1,7 @@
-use crate::base::model::shape::ShapeKind;
-use crate::linter::rules::schema::select_problems;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::model::shape::ShapeKind;
+
+use crate::rules::schema::select_problems;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "schema/number-out-of-range",

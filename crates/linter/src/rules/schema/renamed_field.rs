@@ -1,11 +1,12 @@
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::yaml::{NodeId, NodeValue};
-use crate::edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
-use crate::gardener::release_fields::find_field_change;
-use crate::gardener::renamed_fields::{FieldMigration, find_rename};
-use crate::linter::rules::schema::location::enclosing_objects;
-use crate::linter::rules::schema::select_problems;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::yaml::{NodeId, NodeValue};
+use cpcap_edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
+use cpcap_gardener::release_fields::find_field_change;
+use cpcap_gardener::renamed_fields::{FieldMigration, find_rename};
+
+use crate::rules::schema::location::enclosing_objects;
+use crate::rules::schema::select_problems;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "schema/renamed-field",

@@ -1,6 +1,7 @@
-use crate::analysis::landscape::{OtherDocument, OtherKind};
-use crate::base::model::object::{ObjectKind, RETIRED_GROUP, group_of};
-use crate::linter::rules::{FindingBuilder, Reporter};
+use cpcap_analysis::landscape::{OtherDocument, OtherKind};
+use cpcap_base::model::object::{ObjectKind, RETIRED_GROUP, group_of};
+
+use crate::rules::{FindingBuilder, Reporter};
 
 rule! {
     name: "schema/retired-group",

@@ -1,15 +1,16 @@
 //! Messages and fixes for type mismatches, by actual and expected type.
 
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema::Shape;
-use crate::base::model::shape::{ActualValue, ExpectedType, ShapeProblem};
-use crate::base::model::version::is_kubernetes_version;
-use crate::base::yaml::{NodeValue, Tree};
-use crate::edit::{map_to_definitions, names_to_objects};
-use crate::linter::rules::schema::location::{
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::schema::Shape;
+use cpcap_base::model::shape::{ActualValue, ExpectedType, ShapeProblem};
+use cpcap_base::model::version::is_kubernetes_version;
+use cpcap_base::yaml::{NodeValue, Tree};
+use cpcap_edit::{map_to_definitions, names_to_objects};
+
+use crate::rules::schema::location::{
     enclosing_objects, find_flavor, find_object_type, flavor_step, is_plain, unquoted_span,
 };
-use crate::linter::rules::{FindingBuilder, ObjectView, edit};
+use crate::rules::{FindingBuilder, ObjectView, edit};
 
 /// A value of the wrong type.
 pub(crate) struct TypeMismatch<'a> {

@@ -1,20 +1,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::finding::Severity;
-use crate::base::model::likeness::is_typical_value;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::{Field, Shape};
-use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::model::spelling::{Typo, classify_typo, list_nearest, near};
-use crate::base::yaml::{NodeId, NodeValue, Tree};
-use crate::edit::rename_key;
-use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
-use crate::gardener::release_fields::find_field_change;
-use crate::gardener::shoot::validation::Extension;
-use crate::linter::rules::schema::location::{EnclosingObject, enclosing_objects};
-use crate::linter::rules::schema::lookup::{self, find_field_paths};
-use crate::linter::rules::schema::{describe_workaround, select_problems};
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::likeness::is_typical_value;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::{Field, Shape};
+use cpcap_base::model::shape::{ShapeKind, ShapeProblem};
+use cpcap_base::model::spelling::{Typo, classify_typo, list_nearest, near};
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
+use cpcap_edit::rename_key;
+use cpcap_gardener::field_support::{FieldSupport, UnknownField, join_advice};
+use cpcap_gardener::release_fields::find_field_change;
+use cpcap_gardener::shoot::validation::Extension;
+
+use crate::rules::schema::location::{EnclosingObject, enclosing_objects};
+use crate::rules::schema::lookup::{self, find_field_paths};
+use crate::rules::schema::{describe_workaround, select_problems};
+use crate::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 
 rule! {
     name: "schema/unknown-field",

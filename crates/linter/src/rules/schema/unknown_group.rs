@@ -1,13 +1,14 @@
 use std::collections::HashSet;
 
-use crate::analysis::landscape::{OtherDocument, OtherKind, ParsedFile};
-use crate::analysis::neighbors::object::{list_objects, literal};
-use crate::base::finding::Finding;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
-use crate::base::model::spelling::near;
-use crate::edit::replace_scalar;
-use crate::linter::rules::{FindingBuilder, Reporter, messages};
+use cpcap_analysis::landscape::{OtherDocument, OtherKind, ParsedFile};
+use cpcap_analysis::neighbors::object::{list_objects, literal};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
+use cpcap_base::model::spelling::near;
+use cpcap_edit::replace_scalar;
+
+use crate::rules::{FindingBuilder, Reporter, messages};
 
 use super::retired_group;
 

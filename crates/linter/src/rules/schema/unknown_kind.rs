@@ -1,11 +1,12 @@
-use crate::analysis::landscape::{OtherDocument, OtherKind};
-use crate::base::finding::Severity;
-use crate::base::model::object::{API_VERSION, ObjectKind, skipped_kinds};
-use crate::base::model::path::FieldPath;
-use crate::base::model::spelling::{differs_by_one_typo, near};
-use crate::base::yaml;
-use crate::edit::{rename_key, replace_scalar};
-use crate::linter::rules::{FindingBuilder, Reporter, messages};
+use cpcap_analysis::landscape::{OtherDocument, OtherKind};
+use cpcap_base::finding::Severity;
+use cpcap_base::model::object::{API_VERSION, ObjectKind, skipped_kinds};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::spelling::{differs_by_one_typo, near};
+use cpcap_base::yaml;
+use cpcap_edit::{rename_key, replace_scalar};
+
+use crate::rules::{FindingBuilder, Reporter, messages};
 
 rule! {
     name: "schema/unknown-kind",

@@ -1,8 +1,9 @@
-use crate::analysis::landscape::{OtherDocument, OtherKind};
-use crate::base::model::object::{API_VERSION, GROUP};
-use crate::base::yaml;
-use crate::edit::replace_scalar;
-use crate::linter::rules::{FindingBuilder, Reporter};
+use cpcap_analysis::landscape::{OtherDocument, OtherKind};
+use cpcap_base::model::object::{API_VERSION, GROUP};
+use cpcap_base::yaml;
+use cpcap_edit::replace_scalar;
+
+use crate::rules::{FindingBuilder, Reporter};
 
 rule! {
     name: "schema/unknown-version",

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::ptr;
 
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::Path;
-use crate::base::model::schema::{self, Shape, Type};
-use crate::base::yaml::{NodeId, NodeValue, Tree};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::schema::{self, Shape, Type};
+use cpcap_base::yaml::{NodeId, NodeValue, Tree};
 
 /// A value and its field.
 #[derive(Clone, Copy, Debug)]
@@ -29,7 +29,6 @@ pub(crate) struct ShapeFilter {
 
 impl ShapeFilter {
     /// Precomputes which object types can contain matching values.
-    #[must_use]
     pub(crate) fn new(is: fn(&Shape) -> bool) -> Self {
         let mut filter = Self { matches: is, containers: BTreeSet::new() };
         for kind in ObjectKind::ALL {

@@ -1,7 +1,8 @@
-use crate::edit::unnest_entry;
-use crate::linter::rules::schema::location::find_flavor;
-use crate::linter::rules::schema::select_problems;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_edit::unnest_entry;
+
+use crate::rules::schema::location::find_flavor;
+use crate::rules::schema::select_problems;
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
     name: "schema/wrapped-flavor",

@@ -1,7 +1,8 @@
-use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::linter::rules::schema::select_problems;
-use crate::linter::rules::schema::type_mismatch::{self, TypeMismatch};
-use crate::linter::rules::{ObjectView, Reporter, messages};
+use cpcap_base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
+
+use crate::rules::schema::select_problems;
+use crate::rules::schema::type_mismatch::{self, TypeMismatch};
+use crate::rules::{ObjectView, Reporter, messages};
 
 rule! {
     name: "schema/wrong-type",

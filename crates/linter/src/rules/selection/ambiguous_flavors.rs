@@ -1,10 +1,11 @@
 use std::collections::BTreeMap;
 
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
-use crate::linter::rules::selection::projects::exclude_projects;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::CapabilityRow;
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
+
+use crate::rules::selection::projects::exclude_projects;
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::ProfileClasses;
 use super::{names, ties};

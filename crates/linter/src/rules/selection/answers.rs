@@ -1,11 +1,12 @@
 //! Gives selection rules the flavor map, so that they recommend only what runs.
 
-use crate::analysis::landscape::ObjectSpec;
-use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
-use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::Matcher;
-use crate::linter::rules::ProfileView;
+use cpcap_analysis::landscape::ObjectSpec;
+use cpcap_analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
+use cpcap_gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::matching::Matcher;
+
+use crate::rules::ProfileView;
 
 /// Calls `consume` with the map of a profile. It has provider images only for a CloudProfile with a
 /// valid `providerConfig`, because other rules report a missing or invalid one.

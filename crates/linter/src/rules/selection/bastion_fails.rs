@@ -1,21 +1,22 @@
 use std::ops::Range;
 
-use crate::analysis::messages::answers::describe_conflict;
-use crate::analysis::messages::bastion as bastion_messages;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_analysis::messages::bastion as bastion_messages;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{
     BastionSelection, IndexedMachineType, Matcher, NoBastion, PairVerdict, find_bastion_version,
     select_bastion,
 };
-use crate::linter::rules::cloudprofile::bastion::{
+
+use crate::rules::cloudprofile::bastion::{
     BastionRequirements, requested_image, requested_machine_type,
 };
-use crate::linter::rules::selection::projects::exclude_projects;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
+use crate::rules::selection::projects::exclude_projects;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 use super::answers::with_flavor_map;
 use super::classes::{ProfileClasses, has_known_architectures};

@@ -1,17 +1,18 @@
 //! The part of the flavor map that the selection rules check: the usable machine types and the
 //! versions that have not expired, as far as the profile is valid.
 
-use crate::base::model::cloudprofile::Capability;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::path::PathStep;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::path::PathStep;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{
     ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome, architecture,
 };
-use crate::gardener::matching::{
+use cpcap_gardener::matching::{
     self, IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher,
 };
-use crate::linter::rules::{FindingBuilder, ProfileView};
+
+use crate::rules::{FindingBuilder, ProfileView};
 
 /// The budget of capability comparisons, after which the remaining version classes are skipped.
 /// Realistic profiles stay far below it.

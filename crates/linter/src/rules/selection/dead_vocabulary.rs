@@ -1,7 +1,8 @@
-use crate::base::model::path::Path;
-use crate::gardener::capability::{ARCHITECTURE, Definition};
-use crate::gardener::provider::azure::NETWORKING;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::{ARCHITECTURE, Definition};
+use cpcap_gardener::provider::azure::NETWORKING;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 use super::named_values::{ExplicitValues, contains_value, report_values};
 

@@ -1,16 +1,17 @@
 use std::collections::BTreeMap;
 
-use crate::base::message::Message;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{
+use cpcap_base::message::Message;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::capability::ARCHITECTURES;
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
     MachineClassId, PairVerdict, default_image,
 };
-use crate::linter::rules::selection::projects::exclude_projects;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use crate::rules::selection::projects::exclude_projects;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::answers::with_flavor_map;
 use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};

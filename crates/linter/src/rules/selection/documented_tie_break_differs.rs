@@ -1,5 +1,6 @@
-use crate::gardener::capability::SelectionOutcome;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_gardener::capability::SelectionOutcome;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::ProfileClasses;
 use super::names;

@@ -1,11 +1,12 @@
-use crate::analysis::messages::flavors::describe_incompatibility;
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::succession::{
+use cpcap_analysis::messages::flavors::describe_incompatibility;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::flavor_map::succession::{
     FlavorTransition, Succession, TransitionCause, compare_with_predecessor, have_same_major,
 };
-use crate::gardener::matching::IndexedImageVersion;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_gardener::matching::IndexedImageVersion;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};
 use super::names;

@@ -1,9 +1,10 @@
 use std::collections::BTreeMap;
 
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::{IndexedImageVersion, Matcher};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::CapabilityRow;
+use cpcap_gardener::matching::{IndexedImageVersion, Matcher};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::ProfileClasses;
 use super::{names, ties};

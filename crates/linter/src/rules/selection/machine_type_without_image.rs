@@ -1,9 +1,10 @@
-use crate::analysis::messages::quoted;
-use crate::base::grouping::group_by_key;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::gardener::matching::IndexedMachineType;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+use cpcap_analysis::messages::quoted;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_gardener::matching::IndexedMachineType;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::{MachineClass, ProfileClasses};
 use super::names;
@@ -101,7 +102,7 @@ fn report(
 }
 
 /// Reports a project's machine type from which an edit of the parent takes the last version.
-pub(crate) fn report_loss(span: Span, path: FieldPath, name: &str) -> FindingBuilder {
+pub fn report_loss(span: Span, path: FieldPath, name: &str) -> FindingBuilder {
     let summary = format!("no image version is compatible with machine type {}", quoted(name));
     let message =
         format!("after the edit of the parent, {summary}, so no new worker pool can use it");

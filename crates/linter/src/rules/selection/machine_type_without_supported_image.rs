@@ -1,12 +1,13 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::lifecycle::Classification;
-use crate::base::source::Span;
-use crate::gardener::matching::{
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::source::Span;
+use cpcap_gardener::matching::{
     IndexedImageVersion, IndexedMachineType, MachineClass, MachineClassId,
 };
-use crate::linter::rules::selection::projects::exclude_projects;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use crate::rules::selection::projects::exclude_projects;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::{ProfileClasses, VersionClass, classify_version};
 use super::names;

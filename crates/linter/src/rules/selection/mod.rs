@@ -7,14 +7,14 @@ mod classes;
 mod dead_vocabulary;
 mod default_image_fails;
 mod documented_tie_break_differs;
-pub(crate) mod dropped_flavor;
+pub mod dropped_flavor;
 mod indistinguishable_flavors;
-pub(crate) mod machine_type_without_image;
+pub mod machine_type_without_image;
 mod machine_type_without_supported_image;
 mod named_values;
 pub(super) mod names;
 mod nearest;
-pub(crate) mod omitted_capability;
+pub mod omitted_capability;
 mod preference_of_absent_value;
 mod preference_only_value;
 mod projects;
@@ -26,7 +26,7 @@ mod unreached;
 mod version_without_kubernetes;
 mod version_without_machine_type;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[

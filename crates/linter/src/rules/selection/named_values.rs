@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::cloudprofile::Capabilities;
-use crate::base::model::path::Path;
-use crate::gardener::capability::Definition;
-use crate::linter::rules::selection::classes::is_readable;
-use crate::linter::rules::{FindingBuilder, ProfileView, ValidatedPart, messages};
+use cpcap_base::model::cloudprofile::Capabilities;
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::Definition;
+
+use crate::rules::selection::classes::is_readable;
+use crate::rules::{FindingBuilder, ProfileView, ValidatedPart, messages};
 
 /// The explicitly listed values, by capability.
 pub(super) struct ExplicitValues<'t> {

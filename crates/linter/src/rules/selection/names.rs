@@ -1,21 +1,20 @@
 //! Formats machine types, versions, flavors and incompatibilities for selection findings.
 
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::base::source::Span;
-use crate::gardener::matching::{
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::Span;
+use cpcap_gardener::matching::{
     CapabilityConflict, CapabilityValues, IndexedImageVersion, IndexedMachineType, Matcher,
     ValuesOrigin,
 };
-use crate::linter::rules::{FindingBuilder, messages, paths};
+
+use crate::rules::{FindingBuilder, messages, paths};
 
 /// Maximum number of machine types or versions listed.
 pub(super) const NAMED: usize = 3;
 
 /// `machine type ...` or `machine types ...`.
-pub(in crate::linter::rules) fn format_machine_types(
-    machines: &[&IndexedMachineType<'_, '_>],
-) -> String {
+pub(in crate::rules) fn format_machine_types(machines: &[&IndexedMachineType<'_, '_>]) -> String {
     let names = messages::quoted_short_list(
         machines.iter().map(|machine| *machine.machine_type.name),
         NAMED,
@@ -24,9 +23,7 @@ pub(in crate::linter::rules) fn format_machine_types(
 }
 
 /// `version ... of image ...`, or several.
-pub(in crate::linter::rules) fn format_versions(
-    versions: &[&IndexedImageVersion<'_, '_>],
-) -> String {
+pub(in crate::rules) fn format_versions(versions: &[&IndexedImageVersion<'_, '_>]) -> String {
     let same_image = versions.array_windows().all(|[a, b]| a.image_index == b.image_index);
     match versions {
         [first, ..] if same_image => {
@@ -54,17 +51,17 @@ pub(in crate::linter::rules) fn format_versions(
 }
 
 /// The plural suffix of a noun.
-pub(in crate::linter::rules) fn noun_suffix<T>(items: &[T]) -> &'static str {
+pub(in crate::rules) fn noun_suffix<T>(items: &[T]) -> &'static str {
     if items.len() == 1 { "" } else { "s" }
 }
 
 /// The suffix of a verb whose subject is `items`.
-pub(in crate::linter::rules) fn verb_suffix<T>(items: &[T]) -> &'static str {
+pub(in crate::rules) fn verb_suffix<T>(items: &[T]) -> &'static str {
     if items.len() == 1 { "s" } else { "" }
 }
 
 /// The path of a version.
-pub(in crate::linter::rules) fn version_path(version: &IndexedImageVersion<'_, '_>) -> FieldPath {
+pub(in crate::rules) fn version_path(version: &IndexedImageVersion<'_, '_>) -> FieldPath {
     let image = paths::MACHINE_IMAGES.index(version.image_index);
     image.field("versions").index(version.version_index).into()
 }
@@ -94,7 +91,7 @@ pub(super) fn report_machine_type(
 }
 
 /// ``flavor `amd64 uefi` ``
-pub(in crate::linter::rules) fn format_flavor(
+pub(in crate::rules) fn format_flavor(
     matcher: &Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
     index: usize,
@@ -114,10 +111,7 @@ pub(super) fn format_tied_flavors(
 }
 
 /// The span of a flavor.
-pub(in crate::linter::rules) fn flavor_span(
-    version: &IndexedImageVersion<'_, '_>,
-    flavor: usize,
-) -> Span {
+pub(in crate::rules) fn flavor_span(version: &IndexedImageVersion<'_, '_>, flavor: usize) -> Span {
     let list_span = version.version.capability_flavors.span;
     version
         .version
@@ -127,7 +121,7 @@ pub(in crate::linter::rules) fn flavor_span(
 }
 
 /// Describes why a machine type and a flavor are incompatible, as a clause.
-pub(in crate::linter::rules) fn describe_conflicts(clashes: &[CapabilityConflict<'_>]) -> String {
+pub(in crate::rules) fn describe_conflicts(clashes: &[CapabilityConflict<'_>]) -> String {
     let describe_conflict = |conflict: &CapabilityConflict<'_>| {
         let capability = messages::quoted(conflict.capability);
         let machine = format_values(&conflict.machine);
@@ -150,7 +144,7 @@ pub(in crate::linter::rules) fn describe_conflicts(clashes: &[CapabilityConflict
 }
 
 /// Formats the values of a machine type or flavor.
-pub(in crate::linter::rules) fn format_values(values: &CapabilityValues<'_>) -> String {
+pub(in crate::rules) fn format_values(values: &CapabilityValues<'_>) -> String {
     match values.origin {
         ValuesOrigin::Written | ValuesOrigin::Converted if values.values.is_empty() => {
             "none".to_owned()

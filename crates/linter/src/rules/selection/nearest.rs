@@ -1,7 +1,7 @@
 //! Finds the closest incompatible pair, which best explains why nothing is compatible.
 
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::matching::{CapabilityConflict, IndexedImageVersion, IndexedMachineType};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::matching::{CapabilityConflict, IndexedImageVersion, IndexedMachineType};
 
 use super::classes::ProfileClasses;
 

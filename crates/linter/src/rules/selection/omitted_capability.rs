@@ -1,16 +1,18 @@
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{ARCHITECTURE, CapabilityRow};
-use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult, has_gpus};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::gardener::node_setup::ACCELERATED_NETWORKING;
-use crate::gardener::provider::azure::NETWORKING;
-use crate::linter::rules::selection::projects::exclude_projects;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{ARCHITECTURE, CapabilityRow};
+use cpcap_gardener::flavor_map::families::{Families, Kinship, MachineResult, has_gpus};
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
+use cpcap_gardener::provider::azure::NETWORKING;
+
+use crate::rules::selection::projects::exclude_projects;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 use super::classes::{ProfileClasses, classify_version};
 use super::names;
@@ -120,7 +122,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let first_example = *omission.examples[0].machine_type.name;
         Some(((capability, machine.class, first_example), (index, omission.clone())))
     });
-    for ((capability, ..), members) in messages::group_by_key(omissions) {
+    for ((capability, ..), members) in group_by_key(omissions) {
         let indices: Vec<usize> = members.iter().map(|(index, _)| *index).collect();
         reporter.report(report(matcher, &indices, capability, &members[0].1));
     }
@@ -200,7 +202,7 @@ fn find_omission<'a>(
     let restrict =
         |other: &IndexedMachineType<'_, 'a>| layout.replace(&machine.row, capability, &other.row);
     let mut alternatives: Vec<(CapabilityRow<'a>, Vec<_>)> =
-        messages::group_by_key(setters.into_iter().map(|other| (restrict(other), other)));
+        group_by_key(setters.into_iter().map(|other| (restrict(other), other)));
     let common = (0..alternatives.len()).rev().max_by_key(|index| alternatives[*index].1.len())?;
     alternatives.swap(0, common);
     if relatives.is_none() {

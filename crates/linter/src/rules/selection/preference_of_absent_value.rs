@@ -1,6 +1,7 @@
-use crate::gardener::capability::{CapabilityRow, SelectionOutcome, choose_flavor};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_gardener::capability::{CapabilityRow, SelectionOutcome, choose_flavor};
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::ProfileClasses;
 use super::names;

@@ -1,6 +1,7 @@
-use crate::base::model::path::Path;
-use crate::gardener::capability::{ARCHITECTURE, Definition};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_base::model::path::Path;
+use cpcap_gardener::capability::{ARCHITECTURE, Definition};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 use super::named_values::{ExplicitValues, contains_value, report_values};
 

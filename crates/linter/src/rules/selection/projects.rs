@@ -1,7 +1,8 @@
 //! The view of a CloudProfile includes the machine types that its projects in the input add.
 
-use crate::gardener::matching::{IndexedMachineType, Matcher};
-use crate::linter::rules::{ProfileView, messages};
+use cpcap_gardener::matching::{IndexedMachineType, Matcher};
+
+use crate::rules::{ProfileView, messages};
 
 use super::names;
 

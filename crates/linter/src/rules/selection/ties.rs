@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::source::Span;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::{IndexedImageVersion, MachineClassId};
-use crate::linter::rules::{FindingBuilder, ProfileView};
+use cpcap_base::source::Span;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::matching::{IndexedImageVersion, MachineClassId};
+
+use crate::rules::{FindingBuilder, ProfileView};
 
 use super::classes::{ProfileClasses, VersionClass};
 use super::names;

@@ -1,10 +1,11 @@
-use crate::analysis::messages::bastion as bastion_messages;
-use crate::base::finding::Severity;
-use crate::base::model::cloudprofile::Region;
-use crate::gardener::matching::{regions_without_machine_type, select_bastion};
-use crate::linter::rules::cloudprofile::bastion::requested_machine_type;
-use crate::linter::rules::selection::projects::exclude_projects;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_analysis::messages::bastion as bastion_messages;
+use cpcap_base::finding::Severity;
+use cpcap_base::model::cloudprofile::Region;
+use cpcap_gardener::matching::{regions_without_machine_type, select_bastion};
+
+use crate::rules::cloudprofile::bastion::requested_machine_type;
+use crate::rules::selection::projects::exclude_projects;
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::bastion_fails::is_readable;
 use super::names::noun_suffix;

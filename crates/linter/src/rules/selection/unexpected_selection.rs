@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{Bit, CapabilityRow};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{Bit, CapabilityRow};
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId};
+
+use crate::rules::{FindingBuilder, messages};
 
 use super::classes::{MachineClass, ProfileClasses, VersionClass};
 use super::names;

@@ -1,11 +1,12 @@
 use std::collections::BTreeMap;
 
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{Bit, CapabilityRow, SelectionOutcome};
-use crate::gardener::matching::{IndexedMachineType, ValuesOrigin};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{Bit, CapabilityRow, SelectionOutcome};
+use cpcap_gardener::matching::{IndexedMachineType, ValuesOrigin};
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::ProfileClasses;
 use super::names;

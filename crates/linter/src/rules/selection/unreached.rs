@@ -2,8 +2,8 @@
 
 use std::collections::HashSet;
 
-use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
-use crate::gardener::matching::IndexedImageVersion;
+use cpcap_gardener::capability::{CapabilityRow, SelectionOutcome};
+use cpcap_gardener::matching::IndexedImageVersion;
 
 use super::classes::{ProfileClasses, VersionClass};
 use super::ties;

@@ -1,7 +1,8 @@
-use crate::analysis::messages::image_version;
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::flavor_map::kubelets::list_allowed_kubernetes;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use cpcap_analysis::messages::image_version;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::flavor_map::kubelets::list_allowed_kubernetes;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
     name: "selection/version-without-kubernetes",

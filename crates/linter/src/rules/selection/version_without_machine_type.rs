@@ -1,9 +1,10 @@
 use std::collections::BTreeMap;
 
-use crate::base::finding::Severity;
-use crate::base::sort::StableSort as _;
-use crate::gardener::matching::IndexedImageVersion;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use cpcap_base::finding::Severity;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::matching::IndexedImageVersion;
+
+use crate::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::{ProfileClasses, VersionClass};
 use super::names;

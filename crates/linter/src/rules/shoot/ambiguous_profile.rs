@@ -1,7 +1,8 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Severity;
-use crate::linter::rules::shoot::view::ProfileLookup;
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Severity;
+
+use crate::rules::shoot::view::ProfileLookup;
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/ambiguous-profile",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::reference::check_resolvable`].
+//! Decided by [`cpcap_gardener::shoot::reference::check_resolvable`].
 
-use crate::gardener::shoot::ProfileReferenceError;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_gardener::shoot::ProfileReferenceError;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/bad-profile-reference",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::statics::counts::validate_budgets`].
+//! Decided by [`cpcap_gardener::shoot::statics::counts::validate_budgets`].
 
-use crate::gardener::shoot::RolloutBudgetError;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_gardener::shoot::RolloutBudgetError;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/bad-rollout-budget",

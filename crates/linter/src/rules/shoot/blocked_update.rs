@@ -1,4 +1,4 @@
-//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::BlockedUpdate`].
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::BlockedUpdate`].
 
 rule! {
     name: "shoot/blocked-update",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::lint::shoot_forecast::add_forecast_warnings`].
+//! Decided by [`crate::lint::shoot_forecast::add_forecast_warnings`].
 
 rule! {
     name: "shoot/cannot-be-updated",

@@ -1,4 +1,4 @@
-//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Conflict`].
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Conflict`].
 
 rule! {
     name: "shoot/conflicting-settings",

@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::base::model::object::ObjectKind;
-use crate::gardener::shoot::{ProfileReferenceError, ShootErrorReason};
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_gardener::shoot::{ProfileReferenceError, ShootErrorReason};
+
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/contradicting-profile-name",

@@ -1,7 +1,8 @@
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::shoot::fields::WORKERS;
-use crate::linter::rules::shoot::images;
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::shoot::fields::WORKERS;
+
+use crate::rules::shoot::images;
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/deprecated-default-image",

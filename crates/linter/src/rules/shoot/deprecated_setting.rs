@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::validation::deprecations::warn_about_deprecations`].
+//! Decided by [`cpcap_gardener::shoot::validation::deprecations::warn_about_deprecations`].
 
 rule! {
     name: "shoot/deprecated-setting",

@@ -1,7 +1,7 @@
-//! Decided by [`crate::gardener::shoot::statics::pool::validate_strategy`].
+//! Decided by [`cpcap_gardener::shoot::statics::pool::validate_strategy`].
 
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/disabled-in-place-updates",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::domains::check_domains`].
+//! Decided by [`crate::neighbors::domains::check_domains`].
 
 rule! {
     name: "shoot/domain-in-use",

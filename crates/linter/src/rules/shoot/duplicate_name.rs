@@ -1,9 +1,10 @@
-//! Decided by the callers of [`crate::gardener::shoot::error::ShootErrors::require_unique`].
+//! Decided by the callers of [`cpcap_gardener::shoot::error::ShootErrors::require_unique`].
 
-use crate::base::source::Span;
-use crate::gardener::shoot::DuplicateKind;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::source::Span;
+use cpcap_gardener::shoot::DuplicateKind;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/duplicate-name",

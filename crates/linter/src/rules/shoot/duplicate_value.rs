@@ -1,7 +1,7 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::extensions::addons::registry_mirror::validate_against_caches`]
-//! - the callers of [`crate::gardener::shoot::validation::field::ShootField::duplicate_of`]
+//! - [`cpcap_gardener::shoot::validation::extensions::addons::registry_mirror::validate_against_caches`]
+//! - the callers of [`cpcap_gardener::shoot::validation::field::ShootField::duplicate_of`]
 
 rule! {
     name: "shoot/duplicate-value",

@@ -2,11 +2,12 @@
 
 use std::collections::HashMap;
 
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::extensions::alicloud;
-use crate::base::model::shoot::Worker;
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::extensions::alicloud;
+use cpcap_base::model::shoot::Worker;
+
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 /// Reports each encrypted pool that needs another flavor than an earlier one with its version.
 pub(super) fn report_shared_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {

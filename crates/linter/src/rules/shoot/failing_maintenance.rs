@@ -1,9 +1,10 @@
-use crate::analysis::messages::{QuoteStyle, maintenance};
-use crate::base::message::Message;
-use crate::gardener::maintenance::{ImagesFault, Outcome};
-use crate::gardener::shoot::fields::WORKERS;
-use crate::linter::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
+use cpcap_analysis::messages::{QuoteStyle, maintenance};
+use cpcap_base::message::Message;
+use cpcap_gardener::maintenance::{ImagesFault, Outcome};
+use cpcap_gardener::shoot::fields::WORKERS;
+
+use crate::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
+use crate::rules::{FindingBuilder, Reporter, ShootView};
 
 rule! {
     name: "shoot/failing-maintenance",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::validation::hazards::find_hazards`].
+//! Decided by [`cpcap_gardener::shoot::validation::hazards::find_hazards`].
 
 rule! {
     name: "shoot/failing-reconciliation",

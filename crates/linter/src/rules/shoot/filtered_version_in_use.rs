@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::gardener::maintenance::{Absence, UpdateCause};
-use crate::linter::rules::shoot::planned_updates::pending_updates;
-use crate::linter::rules::{Reporter, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::maintenance::{Absence, UpdateCause};
+
+use crate::rules::shoot::planned_updates::pending_updates;
+use crate::rules::{Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/filtered-version-in-use",

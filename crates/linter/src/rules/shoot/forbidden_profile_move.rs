@@ -1,11 +1,12 @@
-//! Decided by [`crate::gardener::shoot::profile_switch::validate_profile_switch`].
+//! Decided by [`cpcap_gardener::shoot::profile_switch::validate_profile_switch`].
 
-use crate::base::source::Span;
-use crate::gardener::shoot::ProfileSwitchError;
-use crate::linter::rules::shoot::unknown_profile::{KIND_HELP, find_profile_of_other_kind};
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+use cpcap_gardener::shoot::ProfileSwitchError;
+
+use crate::rules::shoot::unknown_profile::{KIND_HELP, find_profile_of_other_kind};
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/forbidden-profile-move",

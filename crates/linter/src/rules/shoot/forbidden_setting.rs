@@ -1,4 +1,4 @@
-//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Disallowed`].
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Disallowed`].
 
 rule! {
     name: "shoot/forbidden-setting",

@@ -1,10 +1,11 @@
 //! The rules about harmful settings that the API server accepts.
 
+use cpcap_gardener::shoot::validation::HazardKind;
+
 use super::{
     disabled_addon, failing_nodes, failing_reconciliation, skipped_rotation, unusable_network_range,
 };
-use crate::gardener::shoot::validation::HazardKind;
-use crate::linter::rules::Rule;
+use crate::rules::Rule;
 
 pub(crate) fn hazard_rule(kind: HazardKind) -> &'static Rule {
     match kind {
@@ -17,6 +18,6 @@ pub(crate) fn hazard_rule(kind: HazardKind) -> &'static Rule {
 }
 
 /// Returns the kind of harm that the named rule warns about.
-pub(crate) fn find_hazard_kind(rule: &str) -> Option<HazardKind> {
+pub fn find_hazard_kind(rule: &str) -> Option<HazardKind> {
     HazardKind::ALL.into_iter().find(|kind| hazard_rule(*kind).name == rule)
 }

@@ -1,16 +1,17 @@
 //! Finds alternative image versions to suggest when a pool's version is rejected.
 
-use crate::analysis::messages::answers::OTHER_VARIANT;
-use crate::base::model::constraint::Operator;
-use crate::base::model::normalised::cmp_normalised;
-use crate::base::model::shoot::Worker;
-use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::gardener::image_selection::PoolPlacement;
-use crate::gardener::matching::IndexedImageVersion;
-use crate::linter::rules::messages;
-use crate::linter::rules::shoot::view::{ErrorView, ShootView};
+use cpcap_analysis::messages::answers::OTHER_VARIANT;
+use cpcap_base::model::constraint::Operator;
+use cpcap_base::model::normalised::cmp_normalised;
+use cpcap_base::model::shoot::Worker;
+use cpcap_base::model::version::Version;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+use cpcap_gardener::image_selection::PoolPlacement;
+use cpcap_gardener::matching::IndexedImageVersion;
+
+use crate::rules::messages;
+use crate::rules::shoot::view::{ErrorView, ShootView};
 
 /// Whether the pool's image version was defaulted.
 pub(super) fn is_defaulted(written: &Worker<'_>, worker: &Worker<'_>) -> bool {

@@ -1,13 +1,14 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::statics::update::require_unchanged`]
-//! - [`crate::gardener::shoot::statics::update::validate_in_place_update`]
-//! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Immutable`]
+//! - [`cpcap_gardener::shoot::statics::update::require_unchanged`]
+//! - [`cpcap_gardener::shoot::statics::update::validate_in_place_update`]
+//! - each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Immutable`]
 
-use crate::base::source::Span;
-use crate::gardener::shoot::ImmutabilityReason;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+use cpcap_gardener::shoot::ImmutabilityReason;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/immutable-field",

@@ -1,10 +1,11 @@
-//! Decided by [`crate::gardener::shoot::admission::validate_kubernetes_version`].
+//! Decided by [`cpcap_gardener::shoot::admission::validate_kubernetes_version`].
 
-use crate::base::message::Message;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::versions;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::message::Message;
+use cpcap_base::model::lifecycle::CurrentClassification;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::versions;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/inactive-kubernetes-version",

@@ -1,13 +1,14 @@
-//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`].
+//! Decided by [`cpcap_gardener::shoot::admission::image::PoolAdmission::validate_image`].
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::base::message::Message;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::flavor_map::{Answer, Mismatch};
-use crate::linter::rules::selection::names;
-use crate::linter::rules::shoot::images;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_gardener::flavor_map::{Answer, Mismatch};
+
+use crate::rules::selection::names;
+use crate::rules::shoot::images;
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/incompatible-machine-image",

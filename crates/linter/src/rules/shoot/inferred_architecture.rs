@@ -1,7 +1,8 @@
-use crate::base::finding::Edit;
-use crate::edit::{insert_entry_after, is_simple_name};
-use crate::gardener::shoot::fields::WORKERS;
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_base::finding::Edit;
+use cpcap_edit::{insert_entry_after, is_simple_name};
+use cpcap_gardener::shoot::fields::WORKERS;
+
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/inferred-architecture",

@@ -1,7 +1,7 @@
-//! Decided by [`crate::gardener::shoot::admission::reject_internal_version`].
+//! Decided by [`cpcap_gardener::shoot::admission::reject_internal_version`].
 
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/internal-provider-config",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::config_maps::check_config_maps`].
+//! Decided by [`crate::neighbors::config_maps::check_config_maps`].
 
 rule! {
     name: "shoot/invalid-config-map",

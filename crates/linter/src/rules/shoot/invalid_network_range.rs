@@ -1,4 +1,4 @@
-//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Network`].
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Network`].
 
 rule! {
     name: "shoot/invalid-network-range",

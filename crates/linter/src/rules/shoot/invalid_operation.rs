@@ -1,8 +1,8 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::admission::validate_live_migration`]
-//! - [`crate::gardener::shoot::validation::metadata::validate_force_deletion`]
-//! - [`crate::gardener::shoot::validation::operations::RequestedOperation::reject`]
+//! - [`cpcap_gardener::shoot::validation::admission::validate_live_migration`]
+//! - [`cpcap_gardener::shoot::validation::metadata::validate_force_deletion`]
+//! - [`cpcap_gardener::shoot::validation::operations::RequestedOperation::reject`]
 
 rule! {
     name: "shoot/invalid-operation",

@@ -1,4 +1,4 @@
-//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::UndecodableConfig`].
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::UndecodableConfig`].
 
 rule! {
     name: "shoot/invalid-provider-config",

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::statics::pool::validate_version_skew`]
-//! - [`crate::gardener::shoot::statics::update::KubernetesVersionChange::validate`]
+//! - [`cpcap_gardener::shoot::statics::pool::validate_version_skew`]
+//! - [`cpcap_gardener::shoot::statics::update::KubernetesVersionChange::validate`]
 
-use crate::base::source::Span;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/kubernetes-skew",

@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::statics::update::KubernetesVersionChange::validate`].
+//! Decided by [`cpcap_gardener::shoot::statics::update::KubernetesVersionChange::validate`].
 
-use crate::base::message::Message;
-use crate::base::model::version::Version;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::version::Version;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/kubernetes-version-step",

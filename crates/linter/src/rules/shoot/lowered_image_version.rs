@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::statics::update::reject_image_downgrade`].
+//! Decided by [`cpcap_gardener::shoot::statics::update::reject_image_downgrade`].
 
-use crate::base::release::Behavior;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::release::Behavior;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/lowered-image-version",

@@ -1,8 +1,9 @@
-use crate::base::message::Message;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::gardener::maintenance::UpdateMethod;
-use crate::linter::rules::shoot::planned_updates::pending_updates;
-use crate::linter::rules::{Reporter, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_gardener::maintenance::UpdateMethod;
+
+use crate::rules::shoot::planned_updates::pending_updates;
+use crate::rules::{Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/maintained-onto-deprecated",

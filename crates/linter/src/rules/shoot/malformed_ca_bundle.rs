@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::statics::settings::validate`].
+//! Decided by [`cpcap_gardener::shoot::statics::settings::validate`].
 
-use crate::base::model::pem::CertificateFault;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::model::pem::CertificateFault;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/malformed-ca-bundle",

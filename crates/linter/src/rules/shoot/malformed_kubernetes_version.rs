@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::validation::api_server::validate_api_server`].
+//! Decided by [`cpcap_gardener::shoot::validation::api_server::validate_api_server`].
 
 rule! {
     name: "shoot/malformed-kubernetes-version",

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::statics::settings::validate_labels`]
-//! - [`crate::gardener::shoot::statics::settings::validate_taints`]
+//! - [`cpcap_gardener::shoot::statics::settings::validate_labels`]
+//! - [`cpcap_gardener::shoot::statics::settings::validate_taints`]
 
-use crate::base::model::name::NameFault;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::model::name::NameFault;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/malformed-label",

@@ -1,15 +1,16 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::statics::validate_provider`]
-//! - [`crate::gardener::shoot::statics::pool::validate_name`]
-//! - [`crate::gardener::shoot::validation::metadata::validate_name`]
-//! - [`crate::gardener::shoot::validation::metadata::validate_extension_labels`]
+//! - [`cpcap_gardener::shoot::statics::validate_provider`]
+//! - [`cpcap_gardener::shoot::statics::pool::validate_name`]
+//! - [`cpcap_gardener::shoot::validation::metadata::validate_name`]
+//! - [`cpcap_gardener::shoot::validation::metadata::validate_extension_labels`]
 
 use std::fmt::Display;
 
-use crate::gardener::shoot::NameKind;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_gardener::shoot::NameKind;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/malformed-name",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::statics::settings::validate_sysctls`].
+//! Decided by [`cpcap_gardener::shoot::statics::settings::validate_sysctls`].
 
-use crate::gardener::shoot::SysctlError;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::shoot::SysctlError;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/malformed-sysctl",

@@ -1,4 +1,4 @@
-//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Malformed`].
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Malformed`].
 
 rule! {
     name: "shoot/malformed-value",

@@ -1,10 +1,10 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::statics::pool::validate_volume_size`]
-//! - [`crate::gardener::shoot::statics::pool::validate_volumes`]
+//! - [`cpcap_gardener::shoot::statics::pool::validate_volume_size`]
+//! - [`cpcap_gardener::shoot::statics::pool::validate_volumes`]
 
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/malformed-volume",

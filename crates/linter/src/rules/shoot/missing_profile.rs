@@ -1,7 +1,7 @@
-//! Decided by [`crate::gardener::shoot::reference::validate`].
+//! Decided by [`cpcap_gardener::shoot::reference::validate`].
 
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/missing-profile",

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - the callers of [`crate::gardener::shoot::error::ShootErrors::add_missing`]
-//! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Missing`]
+//! - the callers of [`cpcap_gardener::shoot::error::ShootErrors::add_missing`]
+//! - each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Missing`]
 
-use crate::gardener::shoot::MissingShootField;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_gardener::shoot::MissingShootField;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/missing-value",

@@ -1,7 +1,7 @@
 //! Rules that validate Shoots.
 
 mod encrypted_images;
-pub(crate) mod hazards;
+pub mod hazards;
 mod images;
 mod planned_updates;
 pub(super) mod versions;
@@ -12,7 +12,7 @@ mod ambiguous_profile;
 pub(crate) mod bad_node_count;
 pub(super) mod bad_profile_reference;
 pub(super) mod bad_rollout_budget;
-pub(crate) mod blocked_update;
+pub mod blocked_update;
 pub(crate) mod cannot_be_updated;
 pub(crate) mod conflicting_settings;
 mod contradicting_profile_name;
@@ -67,8 +67,8 @@ mod skipped_rotation;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;
-pub(crate) mod unbootable_pool;
-pub(crate) mod unchecked_extension;
+pub mod unbootable_pool;
+pub mod unchecked_extension;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;
@@ -78,7 +78,7 @@ pub(crate) mod unknown_feature;
 pub(crate) mod unknown_image_version;
 pub(crate) mod unknown_kubernetes_version;
 pub(crate) mod unknown_machine_type;
-pub(crate) mod unknown_profile;
+pub mod unknown_profile;
 pub(crate) mod unknown_region;
 pub(super) mod unknown_volume_type;
 pub(crate) mod unknown_zone;
@@ -95,7 +95,7 @@ pub(crate) mod workerless_setting;
 pub(crate) mod workers_come_or_go;
 pub(crate) mod zone_without_subnet;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =

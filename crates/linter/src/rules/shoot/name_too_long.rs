@@ -1,11 +1,11 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::admission::validate_name_length`]
-//! - [`crate::gardener::shoot::validation::admission::warn_about_name_length`]
+//! - [`cpcap_gardener::shoot::validation::admission::validate_name_length`]
+//! - [`cpcap_gardener::shoot::validation::admission::warn_about_name_length`]
 
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::SHOOT;
-use crate::base::finding::{Finding, Severity};
+use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::object::SHOOT;
+use cpcap_base::finding::{Finding, Severity};
 
 rule! {
     name: "shoot/name-too-long",

@@ -1,12 +1,13 @@
-//! Decided by [`crate::gardener::shoot::artifact::check_image_references`].
+//! Decided by [`cpcap_gardener::shoot::artifact::check_image_references`].
 
-use crate::analysis::messages::{self, artifacts};
-use crate::base::finding::{Origin, Severity};
-use crate::base::message::Message;
-use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::images;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_analysis::messages::{self, artifacts};
+use cpcap_base::finding::{Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_gardener::provider::lookup::{AbsentEntry, NoArtifact};
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::images;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/no-artifact",

@@ -1,15 +1,16 @@
-//! Decided by [`crate::gardener::shoot::mutate::choose_image`].
+//! Decided by [`cpcap_gardener::shoot::mutate::choose_image`].
 
-use crate::analysis::messages::answers::describe_requirements;
-use crate::base::model::shoot::Worker;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::capability::worker::Requirement;
-use crate::gardener::flavor_map::versions::NoDefaultVersion;
-use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
-use crate::gardener::shoot::ProfileCatalog;
-use crate::linter::rules::shoot::images;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, ShootView, messages};
+use cpcap_analysis::messages::answers::describe_requirements;
+use cpcap_base::model::shoot::Worker;
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_gardener::capability::worker::Requirement;
+use cpcap_gardener::flavor_map::versions::NoDefaultVersion;
+use cpcap_gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
+use cpcap_gardener::shoot::ProfileCatalog;
+
+use crate::rules::shoot::images;
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, ShootView, messages};
 
 rule! {
     name: "shoot/no-default-image",

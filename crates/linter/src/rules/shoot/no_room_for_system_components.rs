@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::statics::system::validate`].
+//! Decided by [`cpcap_gardener::shoot::statics::system::validate`].
 
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, ShootView, messages};
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, ShootView, messages};
 
 rule! {
     name: "shoot/no-room-for-system-components",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::validate_node_limit`].
+//! Decided by [`cpcap_gardener::shoot::admission::validate_node_limit`].
 
-use crate::base::source::Span;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::source::Span;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/node-limit-exceeded",

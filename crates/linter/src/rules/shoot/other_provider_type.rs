@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::admission::validate`].
+//! Decided by [`cpcap_gardener::shoot::admission::validate`].
 
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/other-provider-type",

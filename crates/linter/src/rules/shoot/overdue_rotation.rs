@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::validation::rotation::warn_about_rotation`].
+//! Decided by [`cpcap_gardener::shoot::validation::rotation::warn_about_rotation`].
 
 rule! {
     name: "shoot/overdue-rotation",

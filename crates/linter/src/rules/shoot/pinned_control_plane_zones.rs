@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::validate`].
+//! Decided by [`cpcap_gardener::shoot::admission::validate`].
 
-use crate::base::source::Span;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::source::Span;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/pinned-control-plane-zones",

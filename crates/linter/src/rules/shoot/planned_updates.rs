@@ -2,17 +2,18 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::messages::QuoteStyle;
-use crate::analysis::messages::maintenance::{self, PoolContext};
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::path::FieldPath;
-use crate::gardener::maintenance::{
+use cpcap_analysis::messages::QuoteStyle;
+use cpcap_analysis::messages::maintenance::{self, PoolContext};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::path::FieldPath;
+use cpcap_gardener::maintenance::{
     ImageFilter, MaintainedPool, Outcome, UpdateCause, UpdateFailure,
 };
-use crate::gardener::shoot::fields::{KUBERNETES, WORKERS};
-use crate::linter::rules::shoot::view::PlannedMaintenance;
-use crate::linter::rules::{FindingBuilder, ShootView, messages};
+use cpcap_gardener::shoot::fields::{KUBERNETES, WORKERS};
+
+use crate::rules::shoot::view::PlannedMaintenance;
+use crate::rules::{FindingBuilder, ShootView, messages};
 
 /// A version that the next maintenance window tries to update.
 pub(super) struct PendingUpdate<'v, 'a> {

@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_zones`].
+//! Decided by [`cpcap_gardener::shoot::admission::pool::PoolAdmission::validate_zones`].
 
-use crate::base::source::Span;
-use crate::edit::remove_duplicate_item;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_base::source::Span;
+use cpcap_edit::remove_duplicate_item;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/repeated-zone",

@@ -1,10 +1,11 @@
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::path::Path;
-use crate::base::source::Span;
-use crate::gardener::matching::VersionPrefix;
-use crate::gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::path::Path;
+use cpcap_base::source::Span;
+use cpcap_gardener::matching::VersionPrefix;
+use cpcap_gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
+
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/replaced-version",

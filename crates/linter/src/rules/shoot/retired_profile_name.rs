@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::reference::validate`].
+//! Decided by [`cpcap_gardener::shoot::reference::validate`].
 
-use crate::base::finding::Edit;
-use crate::edit::{rename_key, scalar_to_reference};
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, ShootView, messages};
+use cpcap_base::finding::Edit;
+use cpcap_edit::{rename_key, scalar_to_reference};
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, ShootView, messages};
 
 rule! {
     name: "shoot/retired-profile-name",

@@ -1,13 +1,14 @@
 //! Decided by:
 //!
-//! - the callers of [`crate::gardener::shoot::statics::settings::add_out_of_range`]
-//! - [`crate::gardener::shoot::statics::settings::validate_machine_controller`]
-//! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::OutOfRange`]
+//! - the callers of [`cpcap_gardener::shoot::statics::settings::add_out_of_range`]
+//! - [`cpcap_gardener::shoot::statics::settings::validate_machine_controller`]
+//! - each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::OutOfRange`]
 
-use crate::edit::remove_field;
-use crate::gardener::shoot::AllowedRange;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use cpcap_edit::remove_field;
+use cpcap_gardener::shoot::AllowedRange;
+
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/setting-out-of-range",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::validation::extensions::shared::validate_data_volumes`].
+//! Decided by [`cpcap_gardener::shoot::validation::extensions::shared::validate_data_volumes`].
 
 rule! {
     name: "shoot/too-many-volumes",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_reservations`].
+//! Decided by [`cpcap_gardener::shoot::admission::pool::PoolAdmission::validate_reservations`].
 
-use crate::base::source::Span;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/too-much-reserved",

@@ -1,8 +1,8 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::components::validate_cluster_autoscaler`]
-//! - the callers of [`crate::gardener::shoot::validation::version::VersionGuard::restrict_from`]
-//! - the callers of [`crate::gardener::shoot::validation::version::VersionGuard::require_at_least`]
+//! - [`cpcap_gardener::shoot::validation::components::validate_cluster_autoscaler`]
+//! - the callers of [`cpcap_gardener::shoot::validation::version::VersionGuard::restrict_from`]
+//! - the callers of [`cpcap_gardener::shoot::validation::version::VersionGuard::require_at_least`]
 
 rule! {
     name: "shoot/unavailable-in-version",

@@ -1,12 +1,13 @@
-use crate::analysis::messages::answers::{describe_answer, describe_limit, describe_values};
-use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::Worker;
-use crate::gardener::flavor_map::{Answer, HardwareConflict};
-use crate::gardener::hardware::{BootLimits, Property};
-use crate::gardener::image_selection::PoolPlacement;
-use crate::linter::rules::shoot::{encrypted_images, images};
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_analysis::messages::answers::{describe_answer, describe_limit, describe_values};
+use cpcap_base::message::Message;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::Worker;
+use cpcap_gardener::flavor_map::{Answer, HardwareConflict};
+use cpcap_gardener::hardware::{BootLimits, Property};
+use cpcap_gardener::image_selection::PoolPlacement;
+
+use crate::rules::shoot::{encrypted_images, images};
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/unbootable-pool",

@@ -1,6 +1,7 @@
-use crate::base::yaml::template;
-use crate::gardener::shoot::unknown_extensions::{UnknownExtension, find_unknown_extensions};
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+use cpcap_base::yaml::template;
+use cpcap_gardener::shoot::unknown_extensions::{UnknownExtension, find_unknown_extensions};
+
+use crate::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/unchecked-extension",

@@ -1,10 +1,11 @@
-//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
+//! Decided by [`cpcap_gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
 
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::shoot::ImageCause;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::shoot::{images, versions};
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::shoot::ImageCause;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::shoot::{images, versions};
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unfit-image-version",

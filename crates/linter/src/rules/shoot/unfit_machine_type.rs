@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`].
+//! Decided by [`cpcap_gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`].
 
-use crate::base::message::Message;
-use crate::gardener::shoot::MachineTypeCause;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_gardener::shoot::MachineTypeCause;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unfit-machine-type",

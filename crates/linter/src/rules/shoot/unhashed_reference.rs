@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors`].
+//! Decided by [`crate::neighbors`].
 
 rule! {
     name: "shoot/unhashed-reference",

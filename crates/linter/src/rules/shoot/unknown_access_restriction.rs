@@ -1,7 +1,7 @@
-//! Decided by [`crate::gardener::shoot::admission::validate_region`].
+//! Decided by [`cpcap_gardener::shoot::admission::validate_region`].
 
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unknown-access-restriction",

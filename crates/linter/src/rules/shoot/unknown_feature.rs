@@ -1,8 +1,8 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::components::validate_vpa_feature_gates`]
-//! - [`crate::gardener::shoot::validation::features::find_available_feature`]
-//! - [`crate::gardener::shoot::validation::features::validate_feature_gates`]
+//! - [`cpcap_gardener::shoot::validation::components::validate_vpa_feature_gates`]
+//! - [`cpcap_gardener::shoot::validation::features::find_available_feature`]
+//! - [`cpcap_gardener::shoot::validation::features::validate_feature_gates`]
 
 rule! {
     name: "shoot/unknown-feature",

@@ -1,9 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
+//! Decided by [`cpcap_gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
 
-use crate::linter::rules::shoot::images;
-use crate::linter::rules::shoot::versions::INACTIVE_VERSIONS;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, edit, messages};
+use crate::rules::shoot::images;
+use crate::rules::shoot::versions::INACTIVE_VERSIONS;
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, edit, messages};
 
 rule! {
     name: "shoot/unknown-image-version",

@@ -1,11 +1,11 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::admission::validate_kubernetes_version`]
-//! - [`crate::gardener::shoot::admission::validate`]
+//! - [`cpcap_gardener::shoot::admission::validate_kubernetes_version`]
+//! - [`cpcap_gardener::shoot::admission::validate`]
 
-use crate::linter::rules::shoot::versions;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use crate::rules::shoot::versions;
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unknown-kubernetes-version",

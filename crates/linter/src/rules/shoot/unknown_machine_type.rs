@@ -1,12 +1,13 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`]
-//! - [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`]
+//! - [`cpcap_gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`]
+//! - [`cpcap_gardener::shoot::admission::image::PoolAdmission::validate_image`]
 
-use crate::base::message::Message;
-use crate::base::model::spelling::differs_by_one_typo;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::spelling::differs_by_one_typo;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unknown-machine-type",

@@ -1,13 +1,14 @@
-use crate::analysis::embedded::SYNCHRONIZED_HELP;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::finding::{MissingInput, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::model::cursor::Spanned;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::linter::rules::shoot::view::ProfileLookup;
-use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
+use cpcap_analysis::embedded::SYNCHRONIZED_HELP;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::finding::{MissingInput, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+
+use crate::rules::shoot::view::ProfileLookup;
+use crate::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
 
 rule! {
     name: "shoot/unknown-profile",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::validate_region`].
+//! Decided by [`cpcap_gardener::shoot::admission::validate_region`].
 
-use crate::base::model::spelling::is_location_typo;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::model::spelling::is_location_typo;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unknown-region",

@@ -1,11 +1,12 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_zones`]
-//! - [`crate::gardener::shoot::validation::extensions::shared::require_profile_zone`]
+//! - [`cpcap_gardener::shoot::admission::pool::PoolAdmission::validate_zones`]
+//! - [`cpcap_gardener::shoot::validation::extensions::shared::require_profile_zone`]
 
-use crate::base::model::spelling::is_location_typo;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::model::spelling::is_location_typo;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unknown-zone",

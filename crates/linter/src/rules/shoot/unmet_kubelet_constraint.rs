@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_runtime`].
+//! Decided by [`cpcap_gardener::shoot::admission::image::PoolAdmission::validate_runtime`].
 
-use crate::base::source::Span;
-use crate::linter::rules::shoot::images;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+
+use crate::rules::shoot::images;
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unmet-kubelet-constraint",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::unreadable_bindings::check_unreadable_bindings`].
+//! Decided by [`crate::neighbors::unreadable_bindings::check_unreadable_bindings`].
 
 rule! {
     name: "shoot/unreadable-binding",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::linter::neighbors::extensions::check_extension_types`].
+//! Decided by [`crate::neighbors::extensions::check_extension_types`].
 
 rule! {
     name: "shoot/unregistered-type",

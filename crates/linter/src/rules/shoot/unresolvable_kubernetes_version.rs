@@ -1,9 +1,10 @@
-//! Decided by [`crate::gardener::shoot::mutate::resolve_version_prefix`].
+//! Decided by [`cpcap_gardener::shoot::mutate::resolve_version_prefix`].
 
-use crate::base::message::Message;
-use crate::base::model::lifecycle::Classification;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::message::Message;
+use cpcap_base::model::lifecycle::Classification;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unresolvable-kubernetes-version",

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_cri`].
+//! Decided by [`cpcap_gardener::shoot::admission::image::PoolAdmission::validate_cri`].
 
-use crate::gardener::matching::IndexedImageVersion;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_gardener::matching::IndexedImageVersion;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unsupported-cri",

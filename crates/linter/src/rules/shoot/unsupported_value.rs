@@ -1,13 +1,14 @@
 //! Decided by:
 //!
-//! - the callers of [`crate::gardener::shoot::error::ShootErrors::require_one_of`]
-//! - [`crate::gardener::shoot::validation::extensions::calico::validate_resource_names`]
-//! - the callers of [`crate::gardener::shoot::validation::field::ShootField::unsupported`]
+//! - the callers of [`cpcap_gardener::shoot::error::ShootErrors::require_one_of`]
+//! - [`cpcap_gardener::shoot::validation::extensions::calico::validate_resource_names`]
+//! - the callers of [`cpcap_gardener::shoot::validation::field::ShootField::unsupported`]
 
-use crate::base::hardware_words::PROCESSOR;
-use crate::gardener::shoot::EnumeratedField;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::hardware_words::PROCESSOR;
+use cpcap_gardener::shoot::EnumeratedField;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/unsupported-value",

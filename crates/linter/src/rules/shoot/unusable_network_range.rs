@@ -1,7 +1,7 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::hazards::find_hazards`]
-//! - [`crate::linter::neighbors::subnets::check_shared_networks`]
+//! - [`cpcap_gardener::shoot::validation::hazards::find_hazards`]
+//! - [`crate::neighbors::subnets::check_shared_networks`]
 
 rule! {
     name: "shoot/unusable-network-range",

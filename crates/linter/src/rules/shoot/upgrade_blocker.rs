@@ -1,7 +1,7 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::validation::deprecations::check_pool_readiness`]
-//! - the callers of [`crate::gardener::shoot::validation::version::VersionGuard::restrict_from`]
+//! - [`cpcap_gardener::shoot::validation::deprecations::check_pool_readiness`]
+//! - the callers of [`cpcap_gardener::shoot::validation::version::VersionGuard::restrict_from`]
 
 rule! {
     name: "shoot/upgrade-blocker",

@@ -1,18 +1,19 @@
 //! Message fragments about version states and available versions.
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::gardener::apply::field_at;
-use crate::gardener::merge::DroppedVersion;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::walk::VersionOwner;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::apply::field_at;
+use cpcap_gardener::merge::DroppedVersion;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::walk::VersionOwner;
+use crate::rules::{FindingBuilder, messages};
 
 /// Formats a state as `expired on 2026-01-31` or `has been deprecated since 2026-01-31`, or as
 /// `is expired` if it has no start date.
-pub(in crate::linter::rules) fn describe_state(
+pub(in crate::rules) fn describe_state(
     state: CurrentClassification<'_>,
     version: Option<&ExpirableVersion<'_>>,
     now: Time,
@@ -26,7 +27,7 @@ pub(in crate::linter::rules) fn describe_state(
 }
 
 /// Reports a version that the API server drops. `condition` explains when that happens.
-pub(in crate::linter::rules) fn report_dropped(
+pub(in crate::rules) fn report_dropped(
     entry: &DroppedVersion<'_, '_>,
     condition: &str,
     now: Time,

@@ -3,21 +3,22 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
-use crate::analysis::resolution::shoot_profiles::ShootProfiles;
-use crate::base::config::Settings;
-use crate::base::message::Message;
-use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::FieldPath;
-use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
-use crate::base::source::{Place, Span};
-use crate::gardener::flavor_map::FlavorMap;
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
-use crate::gardener::shoot::{AdmittedShoot, ProfileCatalog, ShootError};
-use crate::linter::rules::{FindingBuilder, edit, messages};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
+use cpcap_analysis::resolution::shoot_profiles::ShootProfiles;
+use cpcap_base::config::Settings;
+use cpcap_base::message::Message;
+use cpcap_base::model::cursor::{Cursor, Spanned};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::shoot::{ProfileReference, Shoot, Worker};
+use cpcap_base::source::{Place, Span};
+use cpcap_gardener::flavor_map::FlavorMap;
+use cpcap_gardener::hardware::BootIndex;
+use cpcap_gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
+use cpcap_gardener::shoot::{AdmittedShoot, ProfileCatalog, ShootError};
+
+use crate::rules::{FindingBuilder, edit, messages};
 
 /// A Shoot and its admission result.
 #[derive(Debug)]
@@ -77,7 +78,6 @@ impl<'a> ShootView<'a> {
         self.judged.faults()
     }
 
-    #[must_use]
     pub(crate) fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
         if let ProfileLookup::Known(_, catalog) = self.profile { Some(catalog) } else { None }
     }
@@ -148,13 +148,12 @@ impl<'a> ShootView<'a> {
     }
 
     /// The defaulted pool that an error refers to.
-    #[must_use]
     pub(crate) fn worker(&self, error: &ShootError<'_>) -> Option<&'a Worker<'a>> {
         self.judged.shoot.workers.get(error.worker?)
     }
 
     /// Starts a report for an admission error.
-    pub(in crate::linter::rules) fn report(
+    pub(in crate::rules) fn report(
         problem: &ShootError<'_>,
         message: impl Into<Message>,
     ) -> FindingBuilder {
@@ -166,7 +165,7 @@ impl<'a> ShootView<'a> {
     }
 
     /// Proposes the most similar of `names`, if that is unambiguous.
-    pub(in crate::linter::rules) fn suggest_closest<'n>(
+    pub(in crate::rules) fn suggest_closest<'n>(
         &self,
         report: FindingBuilder,
         error: &ShootError<'_>,
@@ -177,7 +176,7 @@ impl<'a> ShootView<'a> {
     }
 
     /// Adds a label in the profile, unless the span is missing or empty.
-    pub(in crate::linter::rules) fn label_in_profile(
+    pub(in crate::rules) fn label_in_profile(
         &self,
         report: FindingBuilder,
         span: impl Into<Option<Span>>,
@@ -207,7 +206,7 @@ impl<'a> ShootView<'a> {
     }
 
     /// `the CloudProfile `name``
-    pub(in crate::linter::rules) fn profile_name(&self) -> String {
+    pub(in crate::rules) fn profile_name(&self) -> String {
         match self.profile {
             ProfileLookup::Known(profile, _) => {
                 let name = profile.name();
@@ -222,7 +221,7 @@ impl<'a> ShootView<'a> {
     }
 
     /// `pool `name``
-    pub(in crate::linter::rules) fn describe_pool(&self, error: &ShootError<'_>) -> String {
+    pub(in crate::rules) fn describe_pool(&self, error: &ShootError<'_>) -> String {
         self.worker(error).map_or_else(
             || "the Shoot".to_owned(),
             |worker| format!("pool {}", messages::quoted(*worker.name)),

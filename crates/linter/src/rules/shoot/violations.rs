@@ -1,5 +1,12 @@
 //! Converts the violations of a Shoot into findings.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Edit, Finding, Origin, Severity, Stage};
+use cpcap_base::model::cursor::Spanned;
+use cpcap_base::source::Place;
+use cpcap_edit::{find_owner, remove_field, rename_key, scalar_to_reference};
+use cpcap_gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
+
 use super::{
     blocked_update, conflicting_settings, deprecated_setting, duplicate_value, forbidden_setting,
     immutable_field, invalid_network_range, invalid_operation, invalid_provider_config,
@@ -8,13 +15,7 @@ use super::{
     unknown_feature, unknown_zone, unsupported_value, upgrade_blocker, workerless_setting,
     zone_without_subnet,
 };
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Edit, Finding, Origin, Severity, Stage};
-use crate::base::model::cursor::Spanned;
-use crate::base::source::Place;
-use crate::edit::{find_owner, remove_field, rename_key, scalar_to_reference};
-use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
-use crate::linter::rules::{FindingBuilder, Rule, edit};
+use crate::rules::{FindingBuilder, Rule, edit};
 
 fn rule_for(kind: ViolationKind) -> &'static Rule {
     match kind {

@@ -1,8 +1,9 @@
-//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_volume`].
+//! Decided by [`cpcap_gardener::shoot::admission::pool::PoolAdmission::validate_volume`].
 
-use crate::base::source::Span;
-use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_base::source::Span;
+
+use crate::rules::shoot::view::ErrorView;
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "shoot/volume-too-small",

@@ -1,10 +1,10 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::statics::validate_provider`]
-//! - [`crate::gardener::shoot::validation::table::FieldRequirement::check`]
+//! - [`cpcap_gardener::shoot::statics::validate_provider`]
+//! - [`cpcap_gardener::shoot::validation::table::FieldRequirement::check`]
 
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/workerless-setting",

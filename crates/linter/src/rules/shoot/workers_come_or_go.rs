@@ -1,10 +1,10 @@
 //! Decided by:
 //!
-//! - [`crate::gardener::shoot::pipeline::reject_worker_removal`]
-//! - [`crate::gardener::shoot::statics::update::validate`]
+//! - [`cpcap_gardener::shoot::pipeline::reject_worker_removal`]
+//! - [`cpcap_gardener::shoot::statics::update::validate`]
 
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::shoot::view::ErrorView;
+use crate::rules::FindingBuilder;
+use crate::rules::shoot::view::ErrorView;
 
 rule! {
     name: "shoot/workers-come-or-go",

@@ -1,4 +1,4 @@
-//! Decided by [`crate::gardener::shoot::validation::extensions::shared::require_subnets`].
+//! Decided by [`cpcap_gardener::shoot::validation::extensions::shared::require_subnets`].
 
 rule! {
     name: "shoot/zone-without-subnet",

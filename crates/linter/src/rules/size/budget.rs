@@ -2,19 +2,20 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::uses::{EntryKey, EntryKind, ProfileUses};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_base::yaml::{NodeId, NodeValue};
+use cpcap_gardener::apply::defaults_size;
+
 use super::measure::{ByteSize, LIMIT};
 use super::{near_limit, too_large};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::pluralize;
-use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses};
-use crate::base::finding::Finding;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::base::yaml::{NodeId, NodeValue};
-use crate::gardener::apply::defaults_size;
 
 /// Adds the size budget to the help of size findings. This needs all Shoots, which the rules
 /// themselves do not see.

@@ -1,7 +1,8 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity};
-use crate::base::message::Message;
-use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::message::Message;
+
+use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 use super::measure::{ByteSize, LIMIT, is_small, report_size, stored_size};
 
@@ -37,7 +38,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Rejects a manifest that is applied client-side, if it is too large for that.
-pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     if let Some(size) = excessive_size(manifest) {
         let report = report_annotations_size(manifest, size)
             .severity(Severity::Error)
@@ -47,7 +48,7 @@ pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Fi
 }
 
 /// The size of the annotations after a client-side apply, if it exceeds their limit.
-pub(crate) fn excessive_size(item: &DecodedObject<'_>) -> Option<u64> {
+pub fn excessive_size(item: &DecodedObject<'_>) -> Option<u64> {
     // Existing annotations count twice, because the copy includes them.
     if is_small(item, ANNOTATIONS_LIMIT / 2 - 1024) {
         return None;

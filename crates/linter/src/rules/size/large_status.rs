@@ -1,8 +1,9 @@
-use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::gardener::merge;
-use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_gardener::merge;
+
+use crate::rules::{AdmissionView, FindingBuilder, Reporter};
 
 use super::measure::{ByteSize, LIMIT};
 

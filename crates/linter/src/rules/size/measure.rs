@@ -2,15 +2,16 @@
 
 use std::fmt;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::deployment::ApplyMode;
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::Capability;
-use crate::base::model::cursor::Cursor;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::gardener::apply::{defaults_size, managed_fields_size};
-use crate::linter::rules::{FindingBuilder, ObjectView};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::Capability;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Span;
+use cpcap_gardener::apply::{defaults_size, managed_fields_size};
+
+use crate::rules::{FindingBuilder, ObjectView};
 
 /// The etcd request limit: 1.5 MiB.
 pub(super) const LIMIT: u64 = 1_572_864;
@@ -34,7 +35,7 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
 }
 
 /// Returns `about 12 KiB including defaults, which is 1% of the etcd limit of 1.50 MiB`.
-pub(crate) fn describe_size(size: u64, included: &str) -> String {
+pub fn describe_size(size: u64, included: &str) -> String {
     format!(
         "about {} including {included}, which is {}% of the etcd limit of {}",
         ByteSize(size),
@@ -43,10 +44,7 @@ pub(crate) fn describe_size(size: u64, included: &str) -> String {
     )
 }
 
-pub(crate) fn estimate_size(
-    item: &DecodedObject<'_>,
-    apply_mode: ApplyMode,
-) -> (u64, &'static str) {
+pub fn estimate_size(item: &DecodedObject<'_>, apply_mode: ApplyMode) -> (u64, &'static str) {
     let defaults = item
         .body
         .profile()
@@ -61,7 +59,7 @@ pub(crate) fn estimate_size(
 }
 
 /// The compact JSON size of all flavors in `spec.machineImages`.
-pub(in crate::linter::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
+pub(in crate::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
     let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
     let image_size = |image: Cursor<'_>| -> u64 {
         image
@@ -74,7 +72,7 @@ pub(in crate::linter::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
 }
 
 /// The compact JSON size of a capability's entry, with its comma.
-pub(in crate::linter::rules) fn capability_size(capability: &Capability<'_>) -> u64 {
+pub(in crate::rules) fn capability_size(capability: &Capability<'_>) -> u64 {
     let values = capability.values.iter().map(|value| value.value.len() + 3);
     (capability.name.len() + 5 + values.sum::<usize>()) as u64
 }
@@ -146,7 +144,7 @@ pub(super) fn report_size(
 
 /// Formats a size with a binary unit.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::linter::rules) struct ByteSize(pub(in crate::linter::rules) u64);
+pub(in crate::rules) struct ByteSize(pub(in crate::rules) u64);
 
 impl fmt::Display for ByteSize {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

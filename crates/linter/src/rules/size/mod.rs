@@ -1,16 +1,16 @@
 //! The `size` rules.
 
 mod budget;
-pub(crate) mod client_side_apply;
+pub mod client_side_apply;
 mod large_status;
 pub(super) mod measure;
 pub(crate) mod near_limit;
 mod too_large;
 
 pub(crate) use budget::add_size_budgets;
-pub(crate) use measure::{describe_size, estimate_size};
+pub use measure::{describe_size, estimate_size};
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);

@@ -1,4 +1,4 @@
-use crate::linter::rules::{ObjectView, Reporter};
+use crate::rules::{ObjectView, Reporter};
 
 use super::measure::{HELP, LIMIT, describe_size, report_size, stored_size};
 

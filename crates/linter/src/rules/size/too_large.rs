@@ -1,4 +1,4 @@
-use crate::linter::rules::{ObjectView, Reporter};
+use crate::rules::{ObjectView, Reporter};
 
 use super::measure::{ByteSize, HELP, LIMIT, REQUEST_LIMIT, report_size, stored_size};
 

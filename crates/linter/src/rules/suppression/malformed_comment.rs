@@ -1,5 +1,5 @@
-use crate::linter::rules::{FindingBuilder, Reporter, SuppressionView};
-use crate::linter::suppress::{DirectiveError, SuppressionScope};
+use crate::rules::{FindingBuilder, Reporter, SuppressionView};
+use crate::suppress::{DirectiveError, SuppressionScope};
 
 rule! {
     name: "suppression/malformed-comment",

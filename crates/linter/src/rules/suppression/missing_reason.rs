@@ -1,5 +1,5 @@
-use crate::linter::rules::{FindingBuilder, Reporter, SuppressionView};
-use crate::linter::suppress::SuppressionScope;
+use crate::rules::{FindingBuilder, Reporter, SuppressionView};
+use crate::suppress::SuppressionScope;
 
 rule! {
     name: "suppression/missing-reason",

@@ -5,7 +5,7 @@ mod missing_reason;
 mod outdated_baseline;
 mod unused;
 
-use crate::linter::rules::FieldDependencies;
+use crate::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);

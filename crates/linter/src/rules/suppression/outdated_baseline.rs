@@ -1,4 +1,4 @@
-use crate::linter::rules::{self, BaselineView, FindingBuilder, Reporter};
+use crate::rules::{self, BaselineView, FindingBuilder, Reporter};
 
 rule! {
     name: "suppression/outdated-baseline",

@@ -1,8 +1,9 @@
-use crate::base::finding::Edit;
-use crate::base::source::Span;
-use crate::linter::rules::suggestions::{did_you_mean, selectors};
-use crate::linter::rules::{FindingBuilder, Reporter, SuppressionView};
-use crate::linter::suppress::{SelectorState, SuppressionScope, SuppressionSelector};
+use cpcap_base::finding::Edit;
+use cpcap_base::source::Span;
+
+use crate::rules::suggestions::{did_you_mean, selectors};
+use crate::rules::{FindingBuilder, Reporter, SuppressionView};
+use crate::suppress::{SelectorState, SuppressionScope, SuppressionSelector};
 
 rule! {
     name: "suppression/unused",

@@ -1,8 +1,9 @@
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::base::text::detect_newline;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+use cpcap_base::text::detect_newline;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule! {
     name: "yaml/bad-separator",

@@ -1,7 +1,8 @@
-//! Decided by [`crate::analysis::probes`].
+//! Decided by [`cpcap_analysis::probes`].
 
-use crate::base::source::Span;
-use crate::linter::rules::FindingBuilder;
+use cpcap_base::source::Span;
+
+use crate::rules::FindingBuilder;
 
 rule! {
     name: "yaml/changed-number",

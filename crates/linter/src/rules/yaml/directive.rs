@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule! {
     name: "yaml/directive",

@@ -1,12 +1,13 @@
 use std::collections::HashSet;
 
-use crate::analysis::landscape::separators;
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::base::yaml::ProblemKind;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+use cpcap_analysis::landscape::separators;
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::ProblemKind;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
     name: "yaml/duplicate-key",

@@ -1,6 +1,7 @@
-use crate::base::source::Span;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+use cpcap_base::source::Span;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
     name: "yaml/ignored-content",

@@ -1,10 +1,11 @@
-use crate::base::finding::Severity;
-use crate::base::message::Message;
-use crate::base::secrets::mask_key;
-use crate::base::source::Span;
-use crate::base::yaml::ProblemKind;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, messages};
+use cpcap_base::finding::Severity;
+use cpcap_base::message::Message;
+use cpcap_base::secrets::mask_key;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::ProblemKind;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter, messages};
 
 rule! {
     name: "yaml/late-merge-key",

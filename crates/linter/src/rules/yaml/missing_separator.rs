@@ -1,9 +1,10 @@
-use crate::analysis::landscape::separators;
-use crate::base::finding::Edit;
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::base::text::detect_newline;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+use cpcap_analysis::landscape::separators;
+use cpcap_base::finding::Edit;
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+use cpcap_base::text::detect_newline;
+
+use crate::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
     name: "yaml/missing-separator",

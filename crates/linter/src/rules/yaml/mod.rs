@@ -26,14 +26,15 @@ mod unknown_anchor;
 pub(crate) mod unmatched_target;
 mod unportable_syntax;
 pub(crate) mod unread_key;
-pub(crate) mod unrendered_template;
+pub mod unrendered_template;
 
-pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
+pub use ignored_content::RULE as IGNORED_CONTENT;
 pub(crate) use secret_values::hide_secret_values;
-pub(crate) use syntax_error::parse_failure;
+pub use syntax_error::parse_failure;
 
-use crate::base::yaml::{ProblemKind, SyntaxProblem};
-use crate::linter::rules::{DocumentView, FieldDependencies, Rule};
+use cpcap_base::yaml::{ProblemKind, SyntaxProblem};
+
+use crate::rules::{DocumentView, FieldDependencies, Rule};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);

@@ -1,5 +1,5 @@
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule! {
     name: "yaml/not-finite-number",

@@ -1,7 +1,8 @@
 //! Translates parser errors into messages that need no knowledge of the parser.
 
-use crate::base::source::Span;
-use crate::linter::rules::lookalike::LOOKALIKES;
+use cpcap_base::source::Span;
+
+use crate::rules::lookalike::LOOKALIKES;
 
 /// A message clause and its help.
 pub(crate) type SyntaxExplanation = (String, &'static str);

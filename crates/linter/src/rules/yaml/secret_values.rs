@@ -1,14 +1,15 @@
 //! Keeps syntax errors from quoting a secret. An unquoted password is a common cause of them.
 
+use cpcap_base::finding::Finding;
+use cpcap_base::message::Message;
+use cpcap_base::secrets::SecretSpans;
+use cpcap_base::source::Source;
+
 use super::{
     bad_key, bad_tag, not_finite_number, self_reference, syntax_error, unknown_anchor,
     unportable_syntax, unrendered_template,
 };
-use crate::base::finding::Finding;
-use crate::base::message::Message;
-use crate::base::secrets::SecretSpans;
-use crate::base::source::Source;
-use crate::linter::rules::Rule;
+use crate::rules::Rule;
 
 /// The rules that can quote a value.
 static QUOTING_RULES: [&Rule; 8] = [

@@ -1,7 +1,8 @@
-use crate::base::message::Message;
-use crate::base::yaml::ProblemKind;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+use cpcap_base::message::Message;
+use cpcap_base::yaml::ProblemKind;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
     name: "yaml/self-reference",

@@ -1,10 +1,11 @@
-use crate::base::message::Message;
-use crate::base::source::Span;
-use crate::base::yaml::{ProblemKind, YamlDocument};
-use crate::linter::rules::yaml::parser_messages::{self, SyntaxExplanation};
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::yaml::unclosed::{self, UnclosedDelimiter};
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
+use cpcap_base::message::Message;
+use cpcap_base::source::Span;
+use cpcap_base::yaml::{ProblemKind, YamlDocument};
+
+use crate::rules::yaml::parser_messages::{self, SyntaxExplanation};
+use crate::rules::yaml::select_problems;
+use crate::rules::yaml::unclosed::{self, UnclosedDelimiter};
+use crate::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule! {
     name: "yaml/syntax-error",
@@ -121,7 +122,7 @@ fn split_at_offset(text: &str, offset: usize) -> (&str, &str) {
 }
 
 /// Returns where and why parsing stopped, or `None` if the document is complete.
-pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(Span, String)> {
+pub fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(Span, String)> {
     let view = DocumentView { document, text, template: None, templated: false };
     document.problems.iter().find_map(|problem| {
         let offset = problem.span.start as usize;

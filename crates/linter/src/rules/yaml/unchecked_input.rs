@@ -1,8 +1,9 @@
-//! Decided by [`crate::analysis::probes`].
+//! Decided by [`cpcap_analysis::probes`].
 
-use crate::analysis::probes::MAX_RENDERS;
-use crate::base::source::Span;
-use crate::linter::rules::{FindingBuilder, messages};
+use cpcap_analysis::probes::MAX_RENDERS;
+use cpcap_base::source::Span;
+
+use crate::rules::{FindingBuilder, messages};
 
 rule! {
     name: "yaml/unchecked-input",

@@ -1,7 +1,8 @@
 //! Locates an unclosed bracket or quote, which parsers only report several lines later.
 
-use crate::base::source::Span;
-use crate::linter::rules::yaml::parser_messages::SyntaxExplanation;
+use cpcap_base::source::Span;
+
+use crate::rules::yaml::parser_messages::SyntaxExplanation;
 
 /// An unclosed quote or bracket.
 pub(crate) struct UnclosedDelimiter {

@@ -1,11 +1,12 @@
 use std::collections::BTreeMap;
 
-use crate::base::message::Message;
-use crate::base::model::spelling::{near, unique_closest_match};
-use crate::base::source::Span;
-use crate::base::yaml::ProblemKind;
-use crate::linter::rules::yaml::select_problems;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
+use cpcap_base::message::Message;
+use cpcap_base::model::spelling::{near, unique_closest_match};
+use cpcap_base::source::Span;
+use cpcap_base::yaml::ProblemKind;
+
+use crate::rules::yaml::select_problems;
+use crate::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
 rule! {
     name: "yaml/unknown-anchor",

@@ -1,10 +1,11 @@
-use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
-use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
-use crate::analysis::messages::pluralize;
-use crate::base::finding::{Finding, MissingInput, Severity};
-use crate::base::message::Message;
-use crate::base::source::Sources;
-use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+use cpcap_analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
+use cpcap_analysis::landscape::placeholders::PLACEHOLDER_HELP;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::finding::{Finding, MissingInput, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::source::Sources;
+
+use crate::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
     name: "yaml/unrendered-template",
@@ -18,7 +19,7 @@ rule! {
 }
 
 /// The step that works for a chart that the settings do not have.
-pub(crate) const CHART_HELP: &str = "run `cpcap init` to set up its rendering";
+pub const CHART_HELP: &str = "run `cpcap init` to set up its rendering";
 
 /// Replaces the advice in the templates of a chart, whose values would bypass it.
 pub(crate) fn advise_on_charts(findings: &mut [Finding], sources: &Sources) {

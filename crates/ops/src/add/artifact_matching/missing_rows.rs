@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::path::FieldPath;
+
 use super::{
     ArtifactMatcher, ArtifactTarget, contains_ignoring_case, describe_target, find_regional_mapping,
 };
-use crate::base::model::path::FieldPath;
-use crate::ops::add::flavor_keys::{FlavorKey, format_values};
+use crate::add::flavor_keys::{FlavorKey, format_values};
 
 impl<'a> ArtifactMatcher<'a> {
     /// Returns the mapping of a target if its region is not offered, so that it needs no row.

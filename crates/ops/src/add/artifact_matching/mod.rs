@@ -4,6 +4,15 @@ mod missing_rows;
 
 use std::collections::{BTreeSet, HashMap};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::secrets::mask_cell;
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use cpcap_gardener::matching::Matcher;
+
 use super::artifact_cells::{
     VERSION_COLUMNS, describe_ignored_columns, describe_invalid_reference, describe_missing_column,
     find_duplicate_column,
@@ -18,14 +27,6 @@ use super::flavor_keys::{
 use super::region_edits::{AddedRegion, RegionEdits};
 use super::release_manifest::{BuildFacts, PublishedBuild};
 use super::row_flavors::{CopiedFlavor, FlavorResolver, RowFlavor, RowFlavorError};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages;
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::secrets::mask_cell;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::gardener::matching::Matcher;
 
 const MAX_LISTED: usize = 5;
 
@@ -48,7 +49,7 @@ pub(super) struct ArtifactRequest<'a> {
 
 /// What was ignored in an artifact table.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ArtifactRemarks {
+pub struct ArtifactRemarks {
     /// The columns that have no effect.
     pub warnings: Vec<String>,
     pub notes: Vec<String>,

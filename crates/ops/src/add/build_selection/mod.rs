@@ -5,18 +5,19 @@ mod promises;
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
+use cpcap_analysis::messages::{join_truncated, join_with_and, quoted_list};
+use cpcap_analysis::resolution::image_locations::ImageReferenceField;
+use cpcap_base::hardware_words::{GENERATION, HOST_TYPE};
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::hardware::{ImageIndex, Property};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
 use super::artifact_table::ArtifactRow;
 use super::build_features::BuildFeatures;
 use super::copied_variant::{CopiedVariant, read_suffix, retain_copied_locations};
 use super::flavor_keys::{FlavorKey, format_values};
 use super::release_manifest::{BuildFacts, PublishedBuild};
 use super::row_flavors::FlavorResolver;
-use crate::analysis::messages::{join_truncated, join_with_and, quoted_list};
-use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::hardware_words::{GENERATION, HOST_TYPE};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::hardware::{ImageIndex, Property};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 const MAX_LISTED: usize = 5;
 

@@ -1,11 +1,12 @@
 //! Compares the features that a new version promises with those of the builds.
 
+use cpcap_gardener::hardware::Property;
+
 use super::{Assignment, BuildSelector, Candidate};
-use crate::gardener::hardware::Property;
-use crate::ops::add::build_facts::describes_secure_boot;
-use crate::ops::add::build_features::BuildFeatures;
-use crate::ops::add::copied_variant::CopiedVariant;
-use crate::ops::add::flavor_keys::format_values;
+use crate::add::build_facts::describes_secure_boot;
+use crate::add::build_features::BuildFeatures;
+use crate::add::copied_variant::CopiedVariant;
+use crate::add::flavor_keys::format_values;
 
 impl BuildSelector<'_> {
     /// Returns the features that the build of a copied flavor must have. A new flavor needs those that all share.

@@ -3,21 +3,20 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::messages::{quoted_list, quoted_short_list};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::model::schema::extensions as schema;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
+use cpcap_gardener::hardware::{Hardware, HardwareIndex, Size};
+use cpcap_gardener::provider::azure::{self, NETWORKING};
+use cpcap_gardener::provider::machine_names::{MachineName, find_family};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{Map, Value as Json};
-
-use crate::analysis::messages::{quoted_list, quoted_short_list};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::natural::compare_naturally;
-use crate::base::model::schema::extensions as schema;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
-use crate::gardener::hardware::{Hardware, HardwareIndex, Size};
-use crate::gardener::provider::azure::{self, NETWORKING};
-use crate::gardener::provider::machine_names::{MachineName, find_family};
 
 /// A message names about this many machine types.
 const NAMED_TYPES: usize = 4;
@@ -28,7 +27,7 @@ pub(super) const OWN_FIELDS: [&str; 7] =
 /// A new machine type.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct NewMachineType {
+pub struct NewMachineType {
     /// Its name.
     pub name: String,
     /// Its CPUs, as a quantity.
@@ -54,7 +53,7 @@ pub(crate) struct NewMachineType {
 /// What a machine type gets if a pool names only the image.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct OfferedImage {
+pub struct OfferedImage {
     /// The name of the image.
     pub image: String,
     /// Its default version, or else a preview.

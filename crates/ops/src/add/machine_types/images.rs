@@ -1,16 +1,17 @@
 //! Asks the flavor map of the edited profile what each new machine type gets.
 
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+use cpcap_gardener::matching::IndexedMachineType;
+
 use super::facts::{NewMachineType, OfferedImage};
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::model::time::Time;
-use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::gardener::matching::IndexedMachineType;
 
 impl NewMachineType {
     /// Whether it gets no image, or one with which no node starts.
-    pub(crate) fn fails(&self) -> bool {
+    pub fn fails(&self) -> bool {
         self.images.is_empty() || self.images.iter().any(|image| image.problem.is_some())
     }
 }

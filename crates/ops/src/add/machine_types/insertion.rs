@@ -1,15 +1,15 @@
 //! Writes new machine types next to their relatives, and in their style.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::model::path::FieldPath;
+use cpcap_edit::{Fragment, FragmentEntry, ImitatedItem, ObjectEditor, block_list, build_plain};
+use cpcap_gardener::provider::machine_names::MachineName;
 use serde_json::{Map, Value as Json, json};
 
 use super::facts::OWN_FIELDS;
 use super::{MachineTypeAddition, NewMachineType};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::natural::compare_naturally;
-use crate::base::model::path::FieldPath;
-use crate::edit::{Fragment, FragmentEntry, ImitatedItem, ObjectEditor, block_list, build_plain};
-use crate::gardener::provider::machine_names::MachineName;
 
 /// An existing item of a list of machine types.
 struct Neighbor<'a> {

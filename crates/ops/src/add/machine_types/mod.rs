@@ -9,22 +9,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub(crate) use facts::NewMachineType;
+pub use facts::NewMachineType;
 
-use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{DecodedObject, parse_files};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::{Manifests, messages};
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::source::FileId;
-use crate::edit::{ObjectEditor, finish_all};
-use crate::gardener::hardware::HardwareIndex;
-use crate::gardener::matching::NamePattern;
-use crate::ops::editing::{EditError, EditInputs, EditedFiles, EditedProfile, ProfileChoice};
+use cpcap_analysis::landscape::forms::ShootForm;
+use cpcap_analysis::landscape::{DecodedObject, parse_files};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::{Manifests, messages};
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::source::FileId;
+use cpcap_edit::{ObjectEditor, finish_all};
+use cpcap_gardener::hardware::HardwareIndex;
+use cpcap_gardener::matching::NamePattern;
+
+use crate::editing::{EditError, EditInputs, EditedFiles, EditedProfile, ProfileChoice};
 
 #[derive(Clone, Copy)]
-pub(crate) struct MachineTypeRequest<'r> {
+pub struct MachineTypeRequest<'r> {
     /// A name or a glob, as it was given.
     pub name: &'r str,
     pub pattern: &'r NamePattern,
@@ -36,7 +37,7 @@ pub(crate) struct MachineTypeRequest<'r> {
 /// The machine types that one profile gains.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MachineTypeAddition {
+pub struct MachineTypeAddition {
     /// The profile.
     pub profile: EditedProfile,
     /// The new machine types.
@@ -53,7 +54,7 @@ pub(crate) struct MachineTypeAddition {
 }
 
 /// Returns the additions to each selected profile, and the edited files.
-pub(crate) fn add_machine_types(
+pub fn add_machine_types(
     inputs: EditInputs<'_>,
     request: MachineTypeRequest<'_>,
     settings: &Settings,

@@ -1,11 +1,12 @@
 //! Compares each edited CloudProfile with its counterparts in the other landscapes.
 
+use cpcap_analysis::landscape::{Landscape, parse_files};
+
 use super::landscapes::LandscapeFiles;
 use super::{LandscapeMistakes, images, promotion};
-use crate::analysis::landscape::{Landscape, parse_files};
 
 /// Returns the mistakes of each landscape. `order` is the configured promotion order.
-pub(crate) fn compare_landscapes(
+pub fn compare_landscapes(
     landscapes: &[LandscapeFiles<'_>],
     order: &[&str],
 ) -> Vec<LandscapeMistakes> {

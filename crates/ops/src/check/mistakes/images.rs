@@ -2,20 +2,22 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::build_warning;
-use super::landscapes::{LandscapeProfile, ProfileManifest};
-use crate::analysis::messages::{self, group_by_key, image_version, pluralize, quoted};
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::config::ProviderRules;
-use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
-use crate::base::yaml::template;
-use crate::gardener::capability::Vocabulary;
-use crate::gardener::provider::lookup::references::{
+use cpcap_analysis::messages::{self, image_version, pluralize, quoted};
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::config::ProviderRules;
+use cpcap_base::finding::Finding;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::yaml::template;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::provider::lookup::references::{
     ReferenceUse, are_different_releases, list_references,
 };
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::landscape_mismatch;
+use cpcap_linter::rules::FindingBuilder;
+use cpcap_linter::rules::change::landscape_mismatch;
+
+use super::build_warning;
+use super::landscapes::{LandscapeProfile, ProfileManifest};
 
 /// What a reference is selected by. The flavors of one architecture share a slot.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

@@ -2,14 +2,14 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::{FileId, Place, Sources, Span};
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::source::{FileId, Place, Sources, Span};
 
 /// The manifests of one landscape. A file that did not change has the same ID in both revisions, and
 /// a manifest has the same ID in the sources of every landscape.
-pub(crate) struct LandscapeFiles<'a> {
+pub struct LandscapeFiles<'a> {
     pub name: &'a str,
     pub sources: &'a Sources,
     pub old: &'a [InputFile],

@@ -10,23 +10,24 @@ mod promotion;
 
 use std::collections::HashSet;
 
-use super::CheckRequest;
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
-use crate::analysis::source_map::SourceMap;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Severity};
-use crate::compare::verdict::{
+use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_compare::verdict::{
     Assessment, Category, GapSubject, ItemContent, LikelyMistake, SkippedStage,
 };
-use crate::linter::rules::{self, FindingBuilder, Rule};
-use crate::linter::suppress::{SuppressionIndex, anchor_findings};
+use cpcap_linter::rules::{self, FindingBuilder, Rule};
+use cpcap_linter::suppress::{SuppressionIndex, anchor_findings};
 
-pub(crate) use comparison::compare_landscapes;
-pub(crate) use landscapes::LandscapeFiles;
+use super::CheckRequest;
+
+pub use comparison::compare_landscapes;
+pub use landscapes::LandscapeFiles;
 
 /// What the other landscapes reveal about the change to one.
 #[derive(Default)]
-pub(crate) struct LandscapeMistakes {
+pub struct LandscapeMistakes {
     warnings: Vec<Finding>,
     skipped_stages: Vec<SkippedStage>,
     /// The versions whose previous stage is not in the input.
@@ -35,7 +36,7 @@ pub(crate) struct LandscapeMistakes {
 
 impl LandscapeMistakes {
     /// Adds these mistakes, and those that the base or the simulation reveals.
-    pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
+    pub fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
         profiles::point_at_changed_architectures(assessment);
         let find_mistake =
             |finding: &Finding| LikelyMistake::from_finding(finding, request.sources);

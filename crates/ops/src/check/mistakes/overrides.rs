@@ -1,17 +1,18 @@
 //! Reports what becomes of the dates that a change overrides for a project.
 
+use cpcap_analysis::messages::{format_date, join_truncated};
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::time::Time;
+use cpcap_compare::plan::{ChangedObject, Comparison, VersionExtension};
+use cpcap_compare::verdict::{Assessment, ItemContent};
+use cpcap_gardener::merge::DroppedVersion;
+use cpcap_gardener::shoot::ImageVersion;
+use cpcap_linter::rules::FindingBuilder;
+use cpcap_linter::rules::change::{dropped_override, missed_extension, postponed_upgrade};
+use cpcap_linter::rules::namespaced::dropped_on_create;
+
 use super::build_warning;
-use crate::analysis::messages::{format_date, join_truncated};
-use crate::base::finding::{Finding, Severity};
-use crate::base::grouping::group_by_key;
-use crate::base::model::time::Time;
-use crate::compare::plan::{ChangedObject, Comparison, VersionExtension};
-use crate::compare::verdict::{Assessment, ItemContent};
-use crate::gardener::merge::DroppedVersion;
-use crate::gardener::shoot::ImageVersion;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::{dropped_override, missed_extension, postponed_upgrade};
-use crate::linter::rules::namespaced::dropped_on_create;
 
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 8;

@@ -2,31 +2,32 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use super::build_warning;
-use crate::analysis::landscape::{DecodedObject, InputFile};
-use crate::analysis::messages::{quoted, quoted_short_list};
-use crate::base::diagnostic::MistakeKind;
-use crate::base::finding::{Finding, Severity};
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::model::object::{ObjectKind, qualified_name};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::compare::impact::{ImpactEntryKind, ImpactKind};
-use crate::compare::plan::{ChangeState, ChangedObject, Comparison, LossOwner, MergedProfiles};
-use crate::compare::verdict::{Assessment, GapSubject, ItemContent, LikelyMistake};
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::ProviderVersion;
-use crate::gardener::provider::machine_names::find_family;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
-use crate::linter::rules::change::unbootable_pair::UnbootablePair;
-use crate::linter::rules::change::{
+use cpcap_analysis::landscape::{DecodedObject, InputFile};
+use cpcap_analysis::messages::{quoted, quoted_short_list};
+use cpcap_base::diagnostic::MistakeKind;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_base::model::object::{ObjectKind, qualified_name};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_compare::impact::{ImpactEntryKind, ImpactKind};
+use cpcap_compare::plan::{ChangeState, ChangedObject, Comparison, LossOwner, MergedProfiles};
+use cpcap_compare::verdict::{Assessment, GapSubject, ItemContent, LikelyMistake};
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::config::ProviderVersion;
+use cpcap_gardener::provider::machine_names::find_family;
+use cpcap_linter::rules::FindingBuilder;
+use cpcap_linter::rules::change::resized_machine_type::{self, UsedMachineType};
+use cpcap_linter::rules::change::unbootable_pair::UnbootablePair;
+use cpcap_linter::rules::change::{
     boot_disk_changed, unbootable_pair, unusual_machine_type, unverified_machine_type,
 };
-use crate::linter::rules::design::{implausible_machine_type, not_in_catalog};
-use crate::linter::rules::provider::no_artifact;
-use crate::linter::rules::selection::machine_type_without_image;
+use cpcap_linter::rules::design::{implausible_machine_type, not_in_catalog};
+use cpcap_linter::rules::provider::no_artifact;
+use cpcap_linter::rules::selection::machine_type_without_image;
+
+use super::build_warning;
 
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;

@@ -2,23 +2,24 @@
 
 use std::sync::Arc;
 
+use cpcap_analysis::messages::quoted;
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_base::coverage::UNCHECKED_PROMOTION;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::message::Message;
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::model::version::Version;
+use cpcap_compare::verdict::SkippedStage;
+use cpcap_gardener::capability::traits;
+use cpcap_gardener::maintenance::just_after;
+use cpcap_linter::rules::FindingBuilder;
+use cpcap_linter::rules::change::landscape_mismatch;
+
 use super::landscapes::{LandscapeProfile, ProfileManifest};
 use super::{LandscapeMistakes, build_warning};
-use crate::analysis::messages::quoted;
-use crate::analysis::messages::rejections::format_version;
-use crate::base::coverage::UNCHECKED_PROMOTION;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::message::Message;
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::model::version::Version;
-use crate::compare::verdict::SkippedStage;
-use crate::gardener::capability::traits;
-use crate::gardener::maintenance::just_after;
-use crate::linter::rules::FindingBuilder;
-use crate::linter::rules::change::landscape_mismatch;
 
 /// The usual words in landscape names, from the first stage to the last.
 const USUAL_STAGES: [&[&str]; 4] = [

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::pairing::StoredObjects;
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_base::source::{FileId, Sources};
+
 use super::FixJob;
-use crate::analysis::Manifests;
-use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::base::source::{FileId, Sources};
 
 /// The dependency graph of a job's files.
 #[derive(Debug, Default)]

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::finding::Finding;
+use cpcap_edit::examples::is_draft_field;
+use cpcap_linter::rules::schema::renamed_field;
+
 use super::verifier::FixVerifier;
 use super::{FixJob, FixResult, FixRound, group_by_file};
-use crate::base::finding::Finding;
-use crate::edit::examples::is_draft_field;
-use crate::linter::rules::schema::renamed_field;
 
 pub(crate) fn is_draft_name(finding: &Finding) -> bool {
     finding.rule == renamed_field::RULE.name && is_draft_field(finding.field.last_name())

@@ -10,23 +10,24 @@ mod verifier;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::Settings;
-use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Severity};
-use crate::base::source::{FileId, Sources};
-use crate::base::yaml;
-use crate::linter::lint::{LintOutcome, SearchBudget};
-use crate::ops::lint::run::LintFiles;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::Settings;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::source::{FileId, Sources};
+use cpcap_base::yaml;
+use cpcap_linter::lint::{LintOutcome, SearchBudget};
 
-pub use crate::edit::patch::Patch;
-pub(crate) use crate::edit::verify::is_kept;
+use crate::lint::run::LintFiles;
+
+pub use cpcap_edit::patch::Patch;
+pub use cpcap_edit::verify::is_kept;
 use dependencies::FileDependencies;
 pub(crate) use draft_names::is_draft_name;
 use regressions::RegressionIndex;
-pub(crate) use running_versions::list_aliased_drifts;
+pub use running_versions::list_aliased_drifts;
 use running_versions::write_running_versions;
-pub(crate) use selection::is_drift;
+pub use selection::is_drift;
 use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
 use verifier::{FixVerifier, limit_to_origins};
 
@@ -79,12 +80,14 @@ impl FixResult {
     }
 
     /// Updates the remaining findings after an edit of `sources`.
-    pub(crate) fn lint_again(&mut self, job: FixJob<'_>) {
+    #[doc(hidden)]
+    pub fn lint_again(&mut self, job: FixJob<'_>) {
         self.outcome = job.lint_files(&self.sources, &SearchBudget::default()).lint(None);
     }
 
     /// Links the remaining findings to their causes, for a report.
-    pub(crate) fn trace_causes(&mut self, job: FixJob<'_>, budget: &SearchBudget) {
+    #[doc(hidden)]
+    pub fn trace_causes(&mut self, job: FixJob<'_>, budget: &SearchBudget) {
         if !self.fixed.is_empty() && !self.outcome.findings.is_empty() {
             self.outcome = job.lint_files(&self.sources, budget).lint(None);
         }
@@ -150,7 +153,7 @@ impl FixResult {
     }
 }
 
-/// Applies the fixes in a result of [`crate::linter::lint::lint_with_context`]. Like that function, it
+/// Applies the fixes in a result of [`cpcap_linter::lint::lint_with_context`]. Like that function, it
 /// validates an update as a replacement.
 #[must_use]
 pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
@@ -166,7 +169,7 @@ pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResul
 
 /// Applies the fixes in a result of [`LintFiles::lint`]. The unsafe ones include converting the
 /// field names of GEP-33 where that reveals errors.
-pub(crate) fn try_fixes(
+pub fn try_fixes(
     sources: &Sources,
     outcome: LintOutcome,
     job: FixJob<'_>,

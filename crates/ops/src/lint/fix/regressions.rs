@@ -2,10 +2,10 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::base::finding::Finding;
-use crate::base::model::path::PathStep;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Span};
+use cpcap_base::finding::Finding;
+use cpcap_base::model::path::PathStep;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Span};
 
 #[derive(Default)]
 pub(super) struct RegressionIndex<'a> {

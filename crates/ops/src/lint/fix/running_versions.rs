@@ -5,15 +5,16 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use cpcap_base::finding::Finding;
+use cpcap_base::source::{FileId, Place, Sources};
+use cpcap_linter::lint::LintOutcome;
+
 use super::selection::{find_aliased_values, finding_key, is_drift};
 use super::verifier::FixVerifier;
 use super::{FixJob, FixResult, FixRound, group_by_file};
-use crate::base::finding::Finding;
-use crate::base::source::{FileId, Place, Sources};
-use crate::linter::lint::LintOutcome;
 
 /// Lists the running versions that remain unfixed because an alias shares them.
-pub(crate) fn list_aliased_drifts<'r>(result: &'r FixResult, job: FixJob<'_>) -> Vec<&'r Finding> {
+pub fn list_aliased_drifts<'r>(result: &'r FixResult, job: FixJob<'_>) -> Vec<&'r Finding> {
     let mut aliased = HashMap::new();
     let mut is_aliased = |Place { file, span }| {
         let documents = aliased
@@ -41,10 +42,8 @@ pub(super) fn write_running_versions(
     job: FixJob<'_>,
     verifier: &FixVerifier<'_>,
 ) -> FixResult {
-    let drifts = LintOutcome {
-        findings: outcome.findings.iter().filter(|finding| is_drift(finding)).cloned().collect(),
-        ..LintOutcome::default()
-    };
+    let drifts = outcome.findings.iter().filter(|finding| is_drift(finding));
+    let drifts = LintOutcome::with_findings(drifts.cloned().collect());
     let mut result = FixResult::unfixed(sources, outcome);
     let round = FixRound { sources, before: &drifts, job, verifier };
     let mut rejected = BTreeSet::new();

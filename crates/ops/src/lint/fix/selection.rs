@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::base::finding::{Edit, Finding};
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Sources, Span};
-use crate::base::yaml::{self, NodeKind};
-use crate::edit::patch::{Patch, spans_conflict};
-use crate::linter::rules::change::version_drift;
+use cpcap_base::finding::{Edit, Finding};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::source::{FileId, Sources, Span};
+use cpcap_base::yaml::{self, NodeKind};
+use cpcap_edit::patch::{Patch, spans_conflict};
+use cpcap_linter::rules::change::version_drift;
 
 /// A fix and the findings that it resolves.
 #[derive(Clone, Debug)]
@@ -26,7 +26,7 @@ pub(super) fn finding_key(finding: &Finding) -> FindingKey {
     (finding.place.file, finding.rule, finding.field.clone(), finding.message.clone())
 }
 
-pub(crate) fn is_drift(finding: &Finding) -> bool {
+pub fn is_drift(finding: &Finding) -> bool {
     finding.rule == version_drift::RULE.name
 }
 

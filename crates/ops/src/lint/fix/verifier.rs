@@ -3,12 +3,13 @@
 use std::cell::{Cell, RefCell};
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::{Finding, FindingCause};
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{LintOutcome, SearchBudget};
+
 use super::selection::{FindingKey, finding_key};
 use super::{FixJob, is_drift};
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::{Finding, FindingCause};
-use crate::base::source::Sources;
-use crate::linter::lint::{LintOutcome, SearchBudget};
 
 /// Runs trials only for new findings, and remembers the causes that they found.
 pub(super) struct FixVerifier<'a> {

@@ -3,33 +3,32 @@
 
 use std::cell::OnceCell;
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::parents::{ParentProfile, as_namespaced};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_linter::lint::{LintOutcome, LintRequest};
+
 use super::{MigrationRun, ParentIndex};
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
-use crate::analysis::messages;
-use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
-use crate::base::model::object::ObjectKind;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::linter::lint::{LintOutcome, LintRequest};
-use crate::ops::migrate::capability_options::CapabilityOptions;
-use crate::ops::migrate::documents::{EditedProfile, FileRevision, index_objects};
-use crate::ops::migrate::failure::{MigrationFailure, describe_error};
-use crate::ops::migrate::family::{
+use crate::migrate::capability_options::CapabilityOptions;
+use crate::migrate::documents::{EditedProfile, FileRevision, index_objects};
+use crate::migrate::failure::{MigrationFailure, describe_error};
+use crate::migrate::family::{
     ChildRequirements, MigratedParent, MigrationRole, OriginalParent, has_unmigrated_entries,
 };
-use crate::ops::migrate::flavor_labels::label_flavors;
-use crate::ops::migrate::flavor_values::LabelSources;
-use crate::ops::migrate::merge_versions::merge_variant_versions;
-use crate::ops::migrate::pairs::VerificationOptions;
-use crate::ops::migrate::selection::{SelectedCapabilities, build_profile_key};
-use crate::ops::migrate::stages::plan_stages;
-use crate::ops::migrate::suggest::VersionMerge;
-use crate::ops::migrate::types::ProfileMigration;
-use crate::ops::migrate::verification::{
-    MigrationVerification, VerificationRequest, verify_migrations,
-};
-use crate::ops::migrate::{MigrationStep, MigrationSteps, migrate_profile};
+use crate::migrate::flavor_labels::label_flavors;
+use crate::migrate::flavor_values::LabelSources;
+use crate::migrate::merge_versions::merge_variant_versions;
+use crate::migrate::pairs::VerificationOptions;
+use crate::migrate::selection::{SelectedCapabilities, build_profile_key};
+use crate::migrate::stages::plan_stages;
+use crate::migrate::suggest::VersionMerge;
+use crate::migrate::types::ProfileMigration;
+use crate::migrate::verification::{MigrationVerification, VerificationRequest, verify_migrations};
+use crate::migrate::{MigrationStep, MigrationSteps, migrate_profile};
 
 /// The maximum number of existing errors listed per profile.
 const MAX_LISTED_ERRORS: usize = 3;

@@ -4,6 +4,17 @@ mod batch;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::{DecodedObject, parse_files};
+use cpcap_analysis::messages;
+use cpcap_analysis::messages::suggestion::format_suggestion;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_base::config::Settings;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::{FileId, Source};
+
 use super::MigrationErrorMessage;
 use super::context_children::find_changed_children;
 use super::documents::{FileRevision, MigrationInputs, SplitDocuments};
@@ -17,19 +28,10 @@ use super::selection::{
 };
 use super::suggest::VersionMerge;
 use super::types::{MigrationPlan, MigrationRequest};
-use crate::analysis::Manifests;
-use crate::analysis::landscape::{DecodedObject, parse_files};
-use crate::analysis::messages;
-use crate::analysis::messages::suggestion::format_suggestion;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::base::config::Settings;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Source};
 
 /// Migrates all CloudProfiles of the inputs, and then all NamespacedCloudProfiles. Fails if the request
 /// does not match the profiles.
-pub(crate) fn plan_migration(
+pub fn plan_migration(
     texts: MigrationInputs<'_>,
     request: MigrationRequest<'_>,
     settings: &Settings,
@@ -109,7 +111,7 @@ fn group_children(
         };
         (parent.map(|parent| (parent.file, parent.input, *occurrence)).ok_or(unit), unit)
     });
-    let groups = messages::group_by_key(keyed).into_iter().map(|(_, mut units)| {
+    let groups = group_by_key(keyed).into_iter().map(|(_, mut units)| {
         units.dedup();
         units
     });
@@ -177,7 +179,7 @@ impl MigrationRun<'_> {
             .context
             .iter()
             .filter_map(|child| Some(((child.origin.input?, child.file), child)));
-        for ((parent, file), children) in messages::group_by_key(children) {
+        for ((parent, file), children) in group_by_key(children) {
             let revisions = self.revisions(parent);
             if revisions.old.text == revisions.new.text {
                 continue;

@@ -7,9 +7,26 @@ mod unknown_types;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-pub(crate) use self::reasons::ValueReason;
+pub use self::reasons::ValueReason;
 use self::reasons::{FlavorReferences, collect_references};
-pub(crate) use self::remarks::Remark;
+pub use self::remarks::Remark;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap_analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
+use cpcap_analysis::messages::{image_version, join_with_and, pluralize, quoted};
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::{Manifests, Snapshot};
+use cpcap_base::config::{Operation, Settings};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::{Capabilities, CapabilityDefinition, CloudProfile};
+use cpcap_gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values};
+use cpcap_gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::config::ProviderImages;
+use cpcap_gardener::provider::is_built_in;
+use cpcap_linter::lint::LintRequest;
+use cpcap_linter::rules::design::catalog_mismatch;
+
 use self::remarks::list_remarks;
 use super::capability_options::CapabilityOptions;
 use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
@@ -17,28 +34,12 @@ use super::suggest::CapabilitySuggestion;
 use super::types::MigrationRequest;
 use super::verification::collect_advice;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, PairSummary, ProfileMigration};
-use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
-use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
-use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::{Operation, Settings};
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::{Capabilities, CapabilityDefinition, CloudProfile};
-use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values};
-use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::ProviderImages;
-use crate::gardener::provider::is_built_in;
-use crate::linter::lint::LintRequest;
-use crate::linter::rules::design::catalog_mismatch;
 
 /// Above this number of images, the help shows the option for only some of them.
 const MAX_OPTIONS: usize = 3;
 
 #[derive(Debug, Default)]
-pub(crate) struct ProfileProgress {
+pub struct ProfileProgress {
     pub capabilities: Vec<CapabilityProgress>,
     pub remarks: Vec<Remark>,
     /// How many entries of the verification's advice are not repeated from the remarks.
@@ -49,7 +50,7 @@ pub(crate) struct ProfileProgress {
 
 impl ProfileProgress {
     /// Returns the machine types that may need the image of a removed variant, each with that version.
-    pub(crate) fn list_unverified_switches<'p>(
+    pub fn list_unverified_switches<'p>(
         &'p self,
         pairs: &'p PairSummary,
     ) -> impl Iterator<Item = &'p (String, String)> {
@@ -62,7 +63,7 @@ impl ProfileProgress {
 
 /// The entries of a profile that state a capability.
 #[derive(Debug)]
-pub(crate) struct CapabilityProgress {
+pub struct CapabilityProgress {
     pub name: String,
     pub property: Property,
     pub machine_types: usize,
@@ -93,7 +94,7 @@ pub(super) struct MigratedProfile<'p> {
 
 /// Returns the progress of each profile of a plan, and adds what is left to its advice. Also records the
 /// `coverage` of the migrated profiles, which define the new capabilities.
-pub(crate) fn review_progress(
+pub fn review_progress(
     plan: &mut MigrationPlan,
     inputs: MigrationInputs<'_>,
     request: MigrationRequest<'_>,

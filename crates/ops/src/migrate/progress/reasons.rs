@@ -2,21 +2,22 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::{ListedFlavor, MigratedProfile, list_flavors};
-use crate::analysis::messages::image_version;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::grouping::group_by_key;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::capability::declared_values;
-use crate::gardener::hardware::{
+use cpcap_analysis::messages::image_version;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::hardware::{
     Authority, CapabilityMeaning, ImageDescription, ImageEvidence, ImageIndex,
 };
-use crate::ops::migrate::flavor_values::list_references;
-use crate::ops::migrate::image_options::find_image_assignment;
+
+use super::{ListedFlavor, MigratedProfile, list_flavors};
+use crate::migrate::flavor_values::list_references;
+use crate::migrate::image_options::find_image_assignment;
 
 /// What a migration reads a value from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum ValueReason {
+pub enum ValueReason {
     MachineType(Authority),
     Image(ImageEvidence),
 }

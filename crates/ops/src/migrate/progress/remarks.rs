@@ -1,19 +1,20 @@
 //! Finds what the operator should know about the options and the catalog of a migration.
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{pluralize, quoted};
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_base::model::schema::extensions::alicloud;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+use cpcap_gardener::hardware::{Authority, BOOT_PROPERTIES, BootProperty, HardwareIndex};
+use cpcap_gardener::matching::Matcher;
+use cpcap_gardener::provider::azure::{ACCELERATED, NETWORKING};
+
 use super::MigratedProfile;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{pluralize, quoted};
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::base::model::schema::extensions::alicloud;
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::hardware::{Authority, BOOT_PROPERTIES, BootProperty, HardwareIndex};
-use crate::gardener::matching::Matcher;
-use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
 /// A statement about some entries of a migrated profile.
 #[derive(Debug)]
-pub(crate) struct Remark {
+pub struct Remark {
     /// Whether Gardener may admit pairs that do not boot until the operator acts on it.
     pub is_open: bool,
     pub summary: String,

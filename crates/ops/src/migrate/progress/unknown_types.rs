@@ -3,12 +3,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::{pluralize, quoted};
+use cpcap_base::model::cloudprofile::{CapabilityDefinition, MachineType};
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values};
+use cpcap_gardener::hardware::CapabilityMeaning;
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+
 use super::{MigratedProfile, ProfileProgress, Remark, list_choices, list_flavors, restricts};
-use crate::analysis::messages::{pluralize, quoted};
-use crate::base::model::cloudprofile::{CapabilityDefinition, MachineType};
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::hardware::CapabilityMeaning;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 impl<'p> MigratedProfile<'p> {
     /// Adds the machine types whose value for a capability is unknown to `progress`.

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::parents::{ParentProfile, as_namespaced};
+
 use super::{MigratedProfileKey, SelectedCapabilities, build_profile_key};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
-use crate::ops::migrate::capability_options::CapabilitySpec;
-use crate::ops::migrate::documents::SplitDocuments;
-use crate::ops::migrate::suggest::{
+use crate::migrate::capability_options::CapabilitySpec;
+use crate::migrate::documents::SplitDocuments;
+use crate::migrate::suggest::{
     CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_for_child,
 };
-use crate::ops::migrate::types::MigrationRequest;
+use crate::migrate::types::MigrationRequest;
 
 /// Adds an entry to `by_profile` for each child that has suggestions. A parent that is migrated too gets
 /// the capabilities that they need.

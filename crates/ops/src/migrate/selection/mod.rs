@@ -4,6 +4,17 @@ mod children;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use cpcap_analysis::messages;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_analysis::resolution::parents::as_namespaced;
+use cpcap_analysis::uses::{self, EntryKind, UsageKind};
+use cpcap_base::config::Settings;
+use cpcap_base::source::Sources;
+use cpcap_gardener::provider::azure::NETWORKING;
+use cpcap_gardener::provider::is_built_in;
+
 use self::children::select_child_suggestions;
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::documents::SplitDocuments;
@@ -14,16 +25,6 @@ use super::suggest::{
     suggest_capabilities,
 };
 use super::types::MigrationRequest;
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::messages;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::uses::{self, EntryKind, UsageKind};
-use crate::base::config::Settings;
-use crate::base::source::Sources;
-use crate::gardener::provider::azure::NETWORKING;
-use crate::gardener::provider::is_built_in;
 
 /// Identifies a profile by unit index and name.
 pub(super) type MigratedProfileKey = (usize, String);

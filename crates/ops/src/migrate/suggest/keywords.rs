@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
+use cpcap_analysis::messages;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_gardener::capability::declared_values;
+use cpcap_gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
+use cpcap_gardener::hardware::{BootProperty, Property};
+use cpcap_gardener::provider::is_built_in;
+use cpcap_gardener::provider::machine_names::MachineName;
+
 use super::{CapabilitySuggestion, SuggestionContext};
-use crate::analysis::messages;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::declared_values;
-use crate::gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
-use crate::gardener::hardware::{BootProperty, Property};
-use crate::gardener::provider::is_built_in;
-use crate::gardener::provider::machine_names::MachineName;
-use crate::ops::migrate::CapabilitySpec;
+use crate::migrate::CapabilitySpec;
 
 /// The only well-known capability of which a machine type has exactly one value. Most support
 /// several generations, boot modes and storage interfaces.

@@ -7,15 +7,16 @@ mod suffixes;
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::resolution::extension::ProfileExtension;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::machine_catalog::CapabilityMapping;
+use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
+use cpcap_gardener::capability::traits;
+use cpcap_gardener::hardware::{BOOT_PROPERTIES, BootProperty};
+use cpcap_gardener::provider::azure::ACCELERATED;
+
 use super::capability_options::{CapabilityAssignment, CapabilitySpec};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
-use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::machine_catalog::CapabilityMapping;
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::traits;
-use crate::gardener::hardware::{BOOT_PROPERTIES, BootProperty};
-use crate::gardener::provider::azure::ACCELERATED;
 
 /// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
 /// be `supported`, so they usually differ.
@@ -23,7 +24,7 @@ pub(super) const LIFECYCLE_FIELDS: [&str; 3] = ["classification", "expirationDat
 
 /// Selects the suggestions to apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum SuggestionSelection<'r> {
+pub enum SuggestionSelection<'r> {
     #[default]
     Nothing,
     All,
@@ -43,7 +44,7 @@ impl SuggestionSelection<'_> {
 
 /// A capability that a profile could have.
 #[derive(Clone, Debug)]
-pub(crate) struct CapabilitySuggestion {
+pub struct CapabilitySuggestion {
     /// Its name and values.
     pub axis: CapabilitySpec,
     /// For each value, the machine types whose names imply it.
@@ -70,7 +71,7 @@ pub struct VersionMerge {
 
 impl VersionMerge {
     /// Whether the suffixed versions remain after their flavors are copied, because they are in use.
-    pub(crate) fn keeps_variants(&self) -> bool {
+    pub fn keeps_variants(&self) -> bool {
         !self.users.is_empty() && self.contains(&self.image, &self.version)
     }
 

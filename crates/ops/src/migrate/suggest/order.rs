@@ -1,11 +1,12 @@
 //! Orders the values of a suggested capability. The newer value is preferred, so that a later release
 //! that needs it is no downgrade.
 
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::hardware::BootProperty;
+use cpcap_gardener::provider::is_built_in;
+
 use super::keywords::CapabilityKeywords;
 use super::{CapabilitySuggestion, SuggestionContext, VersionMerge, suffixes};
-use crate::base::sort::StableSort as _;
-use crate::gardener::hardware::BootProperty;
-use crate::gardener::provider::is_built_in;
 
 /// Prefers the value of the unsuffixed versions instead, if a machine type would otherwise get another
 /// image from them after a merge.

@@ -2,18 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::messages::{quoted, quoted_list};
+use cpcap_base::hardware_words::IN_PLACE_SUFFIXES;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::version::Version;
+use cpcap_gardener::capability::{ARCHITECTURE, declared_values, traits};
+use cpcap_gardener::hardware::{BootProperty, Property};
+use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
+use cpcap_gardener::provider::config::ImageReference;
+
 use super::keywords::CapabilityKeywords;
 use super::{CapabilitySuggestion, LIFECYCLE_FIELDS, SuggestionContext, VersionMerge, find_or_add};
-use crate::analysis::messages::{quoted, quoted_list};
-use crate::base::hardware_words::IN_PLACE_SUFFIXES;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::model::version::Version;
-use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
-use crate::gardener::hardware::{BootProperty, Property};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::config::ImageReference;
-use crate::ops::migrate::CapabilitySpec;
+use crate::migrate::CapabilitySpec;
 
 /// The fields that a merge combines.
 const FLAVOR_FIELDS: [&str; 3] = ["version", "architectures", "capabilityFlavors"];

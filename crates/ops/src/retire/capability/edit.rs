@@ -5,16 +5,16 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::model::cursor::Cursor;
+use cpcap_base::model::path::FieldPath;
+use cpcap_edit::{Fragment, ObjectEditor};
+use cpcap_gardener::capability::{ARCHITECTURE, Vocabulary};
 use serde_json::json;
 
 use super::{CapabilityRemoval, RetiredCapability};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
-use crate::edit::{Fragment, ObjectEditor};
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
-use crate::ops::retire::removal::remove_items;
+use crate::retire::removal::remove_items;
 
 /// The edit without the entries that cannot lose the value.
 pub(super) struct DraftRemoval<'a> {

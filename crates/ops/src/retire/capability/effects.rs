@@ -2,20 +2,21 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::fleet::describe_partial_fleet;
+use cpcap_analysis::messages::answers::summarize_answer;
+use cpcap_analysis::pool_images::{ChosenImage, PoolImages};
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::time::Time;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::flavor_map::comparison::{MappedPair, NodeImage};
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+
 use super::edit::{DraftRemoval, is_named};
 use super::{CapabilityNeed, RetiredCapability};
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::analysis::messages::answers::summarize_answer;
-use crate::analysis::pool_images::{ChosenImage, PoolImages};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::base::grouping::group_by_key;
-use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::comparison::{MappedPair, NodeImage};
-use crate::gardener::flavor_map::{Answer, FlavorMap};
 
 /// `position` is that of the profile among the objects, before and after the edit.
 pub(super) fn list_needs<'a>(

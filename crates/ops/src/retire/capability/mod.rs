@@ -5,22 +5,22 @@ mod effects;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::landscape::forms::ShootForm;
+use cpcap_analysis::landscape::{DecodedObject, parse_files};
+use cpcap_analysis::{Manifests, Snapshot, messages};
+use cpcap_base::config::Settings;
+use cpcap_base::model::cloudprofile::CapabilityDefinition;
+use cpcap_base::source::FileId;
+use cpcap_edit::{ObjectEditor, finish_all};
+use cpcap_gardener::capability::ARCHITECTURE;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{DecodedObject, parse_files};
-use crate::analysis::{Manifests, Snapshot, messages};
-use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CapabilityDefinition;
-use crate::base::source::FileId;
-use crate::edit::{ObjectEditor, finish_all};
-use crate::gardener::capability::ARCHITECTURE;
-use crate::ops::editing::{EditError, EditInputs, EditedFiles, EditedProfile, ProfileChoice};
+use crate::editing::{EditError, EditInputs, EditedFiles, EditedProfile, ProfileChoice};
 
 /// A capability, or only one of its values.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
-pub(crate) struct RetiredCapability<'r> {
+pub struct RetiredCapability<'r> {
     /// The name of the capability.
     pub capability: &'r str,
     /// The value. Omitted if the whole capability is retired.
@@ -30,14 +30,14 @@ pub(crate) struct RetiredCapability<'r> {
 
 impl<'r> RetiredCapability<'r> {
     /// Reads `NAME` or `NAME=VALUE`.
-    pub(crate) fn parse(text: &'r str) -> Self {
+    pub fn parse(text: &'r str) -> Self {
         match text.split_once('=') {
             Some((capability, value)) => Self { capability, value: Some(value) },
             None => Self { capability: text, value: None },
         }
     }
 
-    pub(crate) fn title(self) -> String {
+    pub fn title(self) -> String {
         match self.value {
             Some(value) => format!("value `{value}` of capability `{}`", self.capability),
             None => format!("capability `{}`", self.capability),
@@ -48,7 +48,7 @@ impl<'r> RetiredCapability<'r> {
 /// The plan for one profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct CapabilityPlan {
+pub struct CapabilityPlan {
     /// The profile.
     pub profile: EditedProfile,
     /// What has to be resolved before the removal. Empty if it is possible now.
@@ -62,7 +62,7 @@ pub(crate) struct CapabilityPlan {
 /// Something that still needs the capability or value.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub(crate) enum CapabilityNeed {
+pub enum CapabilityNeed {
     /// A machine type has no other value.
     MachineType {
         /// Its name.
@@ -115,7 +115,7 @@ pub(crate) enum CapabilityNeed {
 /// What the removal deletes.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct CapabilityRemoval {
+pub struct CapabilityRemoval {
     /// The number of machine types that list the capability or value.
     pub machine_types: usize,
     /// The number of flavors that list it and stay.
@@ -125,7 +125,7 @@ pub(crate) struct CapabilityRemoval {
 }
 
 /// Returns the plan for each selected profile, and the files with the removals that are possible now.
-pub(crate) fn plan_capability_retirement(
+pub fn plan_capability_retirement(
     inputs: EditInputs<'_>,
     retired: RetiredCapability<'_>,
     profiles: ProfileChoice<'_>,

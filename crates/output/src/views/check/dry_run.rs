@@ -1,12 +1,12 @@
 //! Summarizes the answers of `--server-dry-run`.
 
+use cpcap_base::finding::Subject;
+use cpcap_base::sanitize::escape_prose;
+use cpcap_compare::plan::{DryRunOutcome, DryRunResult};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::CheckReport;
-use crate::base::finding::Subject;
-use crate::base::sanitize::escape_prose;
-use crate::compare::plan::{DryRunOutcome, DryRunResult};
 
 /// The result of `--server-dry-run` for one changed object.
 #[derive(Serialize, JsonSchema)]
@@ -36,7 +36,7 @@ impl DryRunJson {
 
 impl CheckReport {
     /// Describes the first failed dry run. The command exits with 2 if there is one.
-    pub(crate) fn describe_dry_run_failure(&self) -> Option<String> {
+    pub fn describe_dry_run_failure(&self) -> Option<String> {
         self.dry_run.iter().flatten().find_map(|result| {
             let object = &result.object;
             let error = result.error.as_ref()?;

@@ -1,13 +1,13 @@
 //! The list of changed files in `cpcap check --verbose` and in JSON.
 
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::changed_files::{ChangedFile, Evidence, FileRole, Reach};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::CheckReport;
-use crate::base::sanitize::escape_line;
-use crate::base::sort::StableSort as _;
-use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Reach};
-use crate::output::runner_commands::escape_runner_commands;
+use crate::runner_commands::escape_runner_commands;
 
 /// What the check did with a changed file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -74,7 +74,7 @@ fn describe_evidence(evidence: &Evidence) -> String {
 
 impl CheckReport {
     /// Lists each changed file with its decision, starting with those that were not checked.
-    pub(crate) fn files_text(&self) -> String {
+    pub fn files_text(&self) -> String {
         let mut files: Vec<_> = self.files.iter().map(ChangedFileJson::new).collect();
         files.stable_sort_by_key(|file| file.decision);
         let mut text = "\nChanged files\n".to_owned();

@@ -1,14 +1,14 @@
 //! The JSON format of `cpcap check`.
 
+use cpcap_base::source::Sources;
+use cpcap_compare::verdict::Verdict;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::CheckReport;
 use super::dry_run::DryRunJson;
 use super::files::ChangedFileJson;
-use crate::base::source::Sources;
-use crate::compare::verdict::Verdict;
-use crate::output::views::diff::{CoverageJson, DiffReport, EventJson, FindingJson, ReportStatus};
+use crate::views::diff::{CoverageJson, DiffReport, EventJson, FindingJson, ReportStatus};
 
 const SCHEMA_VERSION: u32 = 1;
 
@@ -16,7 +16,7 @@ const SCHEMA_VERSION: u32 = 1;
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "CheckReport")]
-pub(crate) struct CheckJson<'a> {
+pub struct CheckJson<'a> {
     /// The version of this format. Fields may be added without changing it.
     schema_version: u32,
     /// The exit code: 0 if the check passed, 2 if it could not run or a dry run got no answer, otherwise 1.
@@ -98,7 +98,7 @@ pub(super) struct LandscapeJson {
 }
 
 impl CheckReport {
-    pub(crate) fn json(&self, sources: &Sources) -> CheckJson<'_> {
+    pub fn json(&self, sources: &Sources) -> CheckJson<'_> {
         let report = self.change_report();
         CheckJson {
             schema_version: SCHEMA_VERSION,

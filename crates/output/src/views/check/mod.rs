@@ -6,24 +6,25 @@ mod json;
 mod run_notes;
 mod summary;
 
-use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::messages::pluralize;
-use crate::base::source::Sources;
-use crate::compare::changed_files::ChangedFile;
-use crate::compare::plan::DryRunResult;
-use crate::compare::verdict::{Assessment, Failures, Summary};
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::FindingFormat;
-use crate::output::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
-use crate::output::views::diff::{
+use cpcap_analysis::landscape::shoot_counts::ShootCounts;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::source::Sources;
+use cpcap_compare::changed_files::ChangedFile;
+use cpcap_compare::plan::DryRunResult;
+use cpcap_compare::verdict::{Assessment, Failures, Summary};
+use cpcap_linter::lint::LintOutcome;
+
+use crate::findings::FindingFormat;
+use crate::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
+use crate::views::diff::{
     self, ChangeMatrix, CheckOutcome, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
 };
 
-pub(crate) use json::CheckJson;
+pub use json::CheckJson;
 
 /// Collects the results of all landscapes.
 #[derive(Default)]
-pub(crate) struct CheckReport {
+pub struct CheckReport {
     /// The name of the base revision.
     pub base: String,
     /// The name of the new revision, if the user rendered it and its sources were not read.
@@ -61,11 +62,11 @@ struct LandscapeFleet {
 
 impl CheckReport {
     /// With `has_json`, the report also keeps the complete comparison of each landscape.
-    pub(crate) fn new(base: &str, expand: bool, has_json: bool) -> Self {
+    pub fn new(base: &str, expand: bool, has_json: bool) -> Self {
         Self { base: base.to_owned(), expand, has_json, ..Self::default() }
     }
 
-    pub(crate) fn add_landscape(
+    pub fn add_landscape(
         &mut self,
         assessment: &Assessment<'_>,
         sources: &Sources,
@@ -118,18 +119,18 @@ impl CheckReport {
     }
 
     /// Completes the coverage of the landscapes with the answer for each changed path.
-    pub(crate) fn add_changed_files(&mut self, files: Vec<ChangedFile>) {
+    pub fn add_changed_files(&mut self, files: Vec<ChangedFile>) {
         self.summary.record_changed_files(&files);
         self.files = files;
     }
 
-    pub(crate) fn add_dry_run(&mut self, results: &[DryRunResult]) {
+    pub fn add_dry_run(&mut self, results: &[DryRunResult]) {
         let known = self.dry_run.get_or_insert_default();
         known.extend(results.iter().map(dry_run::DryRunJson::new));
     }
 
     /// Returns the findings for the CI formats of `cpcap lint`.
-    pub(crate) fn annotations(&self, format: FindingFormat, sources: &Sources) -> LintOutcome {
+    pub fn annotations(&self, format: FindingFormat, sources: &Sources) -> LintOutcome {
         // In a check that fails, the errors are what needs to be read.
         let fails = self.findings.iter().any(|finding| finding.fails);
         let reviews = if fails { &[] } else { &self.reviews[..] };

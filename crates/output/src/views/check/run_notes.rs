@@ -2,24 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::machine_catalog::unused::CatalogProblem;
+use cpcap_base::config::file::ConfigProblem;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::source::{FileId, Place, Source, Sources, Span};
+use cpcap_compare::verdict::Category;
+use cpcap_compare::verdict::GapSubject;
+
 use super::CheckReport;
-use crate::analysis::machine_catalog::unused::CatalogProblem;
-use crate::base::config::file::ConfigProblem;
-use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::compare::verdict::Category;
-use crate::compare::verdict::GapSubject;
-use crate::output::views::diff::{ReportEntry, ReportFinding, shorten_path};
+use crate::views::diff::{ReportEntry, ReportFinding, shorten_path};
 
 impl CheckReport {
     /// Points out that the change modifies `file`, which configures the check itself.
-    pub(crate) fn add_policy_change(
-        &mut self,
-        file: &str,
-        description: String,
-        sources: &mut Sources,
-    ) {
+    pub fn add_policy_change(&mut self, file: &str, description: String, sources: &mut Sources) {
         let category = Category::Policy;
         self.entries.push(ReportEntry::new(category, file, &description));
         let place = Place { file: sources.add(Source::new(file, "")), span: Span::at(0) };
@@ -35,7 +31,7 @@ impl CheckReport {
     }
 
     /// `file` is the configuration file.
-    pub(crate) fn add_unchecked_landscapes(
+    pub fn add_unchecked_landscapes(
         &mut self,
         names: &BTreeSet<String>,
         file: &str,
@@ -55,7 +51,7 @@ impl CheckReport {
         }
     }
 
-    pub(crate) fn add_ineffective_setting(
+    pub fn add_ineffective_setting(
         &mut self,
         problem: &ConfigProblem,
         file: FileId,
@@ -67,7 +63,7 @@ impl CheckReport {
         self.add_run_finding(Category::Warning, finding, sources.place_of(place));
     }
 
-    pub(crate) fn add_catalog_problem(&mut self, problem: CatalogProblem, sources: &mut Sources) {
+    pub fn add_catalog_problem(&mut self, problem: CatalogProblem, sources: &mut Sources) {
         // The text of a catalog is not kept, so blank lines give annotations their line number.
         let offset = u32::try_from(problem.line.saturating_sub(1)).unwrap_or_default();
         let text = "\n".repeat(offset as usize + 1);
@@ -80,7 +76,7 @@ impl CheckReport {
 
     /// Makes this the report of a check that could not run. `is_source` is whether that is due to
     /// the file of `place`.
-    pub(crate) fn abort(&mut self, error: &str, place: Place, is_source: bool, sources: &Sources) {
+    pub fn abort(&mut self, error: &str, place: Place, is_source: bool, sources: &Sources) {
         let mut cause = "cpcap could not run".to_owned();
         let mut location = String::new();
         if is_source {

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::messages::{capitalize, join_with_and, pluralize};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::grouping::group_by_key;
+use cpcap_compare::changed_files::{ChangedFile, Evidence, Reach};
+use cpcap_compare::verdict::{Category, EditKey, RecordedGap, Summary, Verdict};
+use cpcap_linter::rules::shoot::unknown_profile;
+
 use super::CheckReport;
 use super::dry_run::describe_dry_run;
-use crate::analysis::messages::{capitalize, group_by_key, join_with_and, pluralize};
-use crate::base::config::risk::RiskKind;
-use crate::base::coverage::CoverageGap;
-use crate::compare::changed_files::{ChangedFile, Evidence, Reach};
-use crate::compare::verdict::{Category, EditKey, RecordedGap, Summary, Verdict};
-use crate::linter::rules::shoot::unknown_profile;
-use crate::output::views::diff::{
+use crate::views::diff::{
     ChangeReport, CheckOutcome, ReportEntry, ReportStatus, TimelineTable, describe_gaps,
     merge_entries,
 };
@@ -27,7 +29,7 @@ const SOURCES_NOT_SEEN: &str =
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
-    pub(crate) fn change_report(&self) -> ChangeReport {
+    pub fn change_report(&self) -> ChangeReport {
         if let Some(headline) = self.abort_line.clone() {
             return ChangeReport {
                 command: COMMAND,

@@ -1,15 +1,17 @@
 //! Lists the Shoots that an entry affects.
 
+use cpcap_analysis::messages::{join_truncated, join_with_and, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::source::Sources;
+use cpcap_compare::impact::AffectedPool;
+
 use super::messages::{MAX_NAMES, list_shoots};
-use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
-use crate::base::source::Sources;
-use crate::compare::impact::AffectedPool;
 
 /// The number of Shoots that are named as examples of a long list.
 const EXAMPLES: usize = 2;
 
 #[derive(Clone, Debug)]
-pub(crate) struct AffectedShoot {
+pub struct AffectedShoot {
     /// Set only in an entry that spans several landscapes.
     pub landscape: Option<String>,
     pub name: String,

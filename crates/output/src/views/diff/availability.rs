@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::messages::{join_truncated, pluralize};
+use cpcap_compare::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind};
+
 use super::messages::MAX_NAMES;
-use crate::analysis::messages::{join_truncated, pluralize};
-use crate::compare::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind};
 
 /// Whether a change to a profile makes types available or unavailable in a zone.
 pub(super) fn changes_availability(impact: &Impact<'_>) -> bool {

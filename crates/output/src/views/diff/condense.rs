@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::grouping::group_by_key;
+use cpcap_compare::verdict::{Category, EditKey, Timeline};
+
 use super::entry::AFFECTS;
 use super::siblings::{MAX_UNGROUPED, collect_distinct};
 use super::{EntryMarker, ReportEntry};
-use crate::analysis::messages::{group_by_key, pluralize};
-use crate::compare::verdict::{Category, EditKey, Timeline};
 
 pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -> Vec<ReportEntry> {
     let mut entries = fold_mistakes(fold_repeated_errors(condense_existing(entries)));

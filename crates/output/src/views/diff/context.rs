@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::source_map::SourceMap;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{Place, Sources};
-use crate::compare::impact::{Impact, ImpactKind};
-use crate::compare::plan::ChangedObject;
-use crate::compare::verdict::{AssessedItem, Assessment};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::source::{Place, Sources};
+use cpcap_compare::impact::{Impact, ImpactKind};
+use cpcap_compare::plan::ChangedObject;
+use cpcap_compare::verdict::{AssessedItem, Assessment};
 
 /// What is needed to describe an item.
 #[derive(Clone, Copy)]

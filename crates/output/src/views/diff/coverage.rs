@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::coverage::{CoverageGap, CoverageQuestion};
+use cpcap_compare::verdict::{GapSubject, RecordedGap, Summary};
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::analysis::messages::pluralize;
-use crate::base::coverage::{CoverageGap, CoverageQuestion};
-use crate::compare::verdict::{GapSubject, RecordedGap, Summary};
 
 /// A longer name is shortened in the first line. The entries below it have every name.
 const MAX_SUBJECT_CHARS: usize = 60;
@@ -92,7 +91,7 @@ pub(crate) fn name_owners(owners: &BTreeSet<GapSubject>) -> String {
 }
 
 /// Drops the beginning of a long path, up to a directory or field if possible.
-pub(crate) fn shorten_path(path: &str) -> String {
+pub fn shorten_path(path: &str) -> String {
     keep_end(path, MAX_SUBJECT_CHARS)
 }
 

@@ -1,18 +1,20 @@
 //! One entry of the report.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_compare::impact::AffectedPool;
+use cpcap_compare::plan::ChangedObject;
+use cpcap_compare::verdict::{Category, EditKey};
+
 use super::EntryMarker;
 use super::affected::{AffectedShoot, describe_shoots};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::MAX_UNGROUPED;
+use super::status::default_marker;
 use super::value_diff::ValueDiffLine;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::compare::impact::AffectedPool;
-use crate::compare::plan::ChangedObject;
-use crate::compare::verdict::{Category, EditKey};
 
 /// The label of the line that stands for [`ReportEntry::affected`].
 pub(super) const AFFECTS: &str = "affects";
@@ -21,7 +23,7 @@ pub(super) const REGIONS: &str = "regions";
 
 /// One item of the report. Its strings are plain text, which each format escapes.
 #[derive(Clone, Debug)]
-pub(crate) struct ReportEntry {
+pub struct ReportEntry {
     pub section: Category,
     /// The heading that the entry is listed under, such as `CloudProfile aws`. May be empty.
     pub object: String,
@@ -52,7 +54,7 @@ pub(crate) struct ReportEntry {
 
 /// An additional line, such as `help: …`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct EntryDetail {
+pub struct EntryDetail {
     /// Empty for a line without a label.
     pub label: &'static str,
     pub text: String,
@@ -63,7 +65,7 @@ pub(crate) struct EntryDetail {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct EntrySubject {
+pub struct EntrySubject {
     pub kind: String,
     pub name: String,
 }
@@ -109,7 +111,7 @@ impl ReportEntry {
         Self {
             section,
             object: object.into(),
-            marker: section.default_marker(),
+            marker: default_marker(section),
             text: text.into(),
             location: String::new(),
             other_locations: Vec::new(),

@@ -1,25 +1,26 @@
 //! Names the cause of an error, a risk or an unknown result, for the first line of a report.
 
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_analysis::messages::{describe_ambiguous_pairing, join_truncated};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::coverage::UNRENDERED;
+use cpcap_base::finding::Finding;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Sources;
+use cpcap_compare::changed_files::DELETED_IN_USE;
+use cpcap_compare::impact::{ChangeValue, Impact, ImpactCause, ImpactKind, Lifecycle};
+use cpcap_compare::plan::{ChangedObject, OpenQuestion, OpenReason};
+use cpcap_compare::verdict::{
+    AssessedItem, AssessedRisk, Category, ItemContent, RiskDecision, RiskEffect, name_subject,
+};
+use cpcap_linter::rules;
+
 use super::coverage::shorten_path;
 use super::impacts::{ChangeDescription, describe_cause, describe_stages};
 use super::messages::object_name;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
-use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{describe_ambiguous_pairing, join_truncated};
-use crate::base::config::risk::RiskKind;
-use crate::base::coverage::UNRENDERED;
-use crate::base::finding::Finding;
-use crate::base::model::lifecycle::Classification;
-use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
-use crate::compare::changed_files::DELETED_IN_USE;
-use crate::compare::impact::{ChangeValue, Impact, ImpactCause, ImpactKind, Lifecycle};
-use crate::compare::plan::{ChangedObject, OpenQuestion, OpenReason};
-use crate::compare::verdict::{
-    AssessedItem, AssessedRisk, Category, ItemContent, RiskDecision, RiskEffect, name_subject,
-};
-use crate::linter::rules;
 
 /// Returns an empty text for the items that cannot fail a check.
 pub(crate) fn summarize_cause<'a>(

@@ -1,5 +1,12 @@
 //! Describes changed fields by their old and new value.
 
+use cpcap_analysis::messages::values::format_flow;
+use cpcap_analysis::messages::{join_truncated, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::ManifestValue;
+use cpcap_compare::plan::{ChangeState, ChangedObject, FieldEdit};
+use cpcap_compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 use serde_json::Value;
 
 use super::ReportEntry;
@@ -9,12 +16,6 @@ use super::flavors::describe_flavor_edits;
 use super::messages::{MAX_NAMES, object_title};
 use super::status::EntryMarker;
 use super::value_diff::{ValueDiffLine, diff_values};
-use crate::analysis::messages::values::format_flow;
-use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ManifestValue;
-use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit};
-use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
 /// Longer values are shown as a diff.
 const MAX_VALUE_CHARS: usize = 60;

@@ -1,18 +1,18 @@
 //! The findings of a report, for JSON and for the CI formats of `cpcap lint`.
 
+use cpcap_analysis::source_map::SourceMap;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::{Finding, Severity, Subject};
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_compare::impact::AffectedPool;
+use cpcap_compare::verdict::{AssessedItem, Category};
+use cpcap_linter::lint::LintOutcome;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::source_map::SourceMap;
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::{Finding, Severity, Subject};
-use crate::base::model::object::qualified_name;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::compare::impact::AffectedPool;
-use crate::compare::verdict::{AssessedItem, Category};
-use crate::linter::lint::LintOutcome;
-use crate::output::findings::FindingFormat;
+use crate::findings::FindingFormat;
 
 /// An item of an assessment in the form of a finding.
 #[derive(Clone, Debug)]
@@ -193,7 +193,7 @@ pub(crate) fn build_annotations(
 ) -> LintOutcome {
     let map = SourceMap::new(sources);
     let findings = findings.iter().map(|finding| finding.annotation(format, &map, sources));
-    let mut outcome = LintOutcome { findings: findings.collect(), ..LintOutcome::default() };
+    let mut outcome = LintOutcome::with_findings(findings.collect());
     outcome.findings.stable_sort_by_key(|finding| finding.place);
     outcome.files = outcome.findings.iter().map(|finding| finding.place.file).collect();
     outcome.files.dedup();

@@ -1,9 +1,10 @@
 //! Describes edits of flavors, and what a change means in terms of flavors.
 
+use cpcap_analysis::messages::{image_version, join_truncated, join_with_and};
+use cpcap_compare::impact::{FlavorEdit, FlavorEffect, Impact, ImpactEntryKind};
+use cpcap_compare::plan::{ChangedObject, FieldEdit};
+
 use super::messages::{MAX_NAMES, format_transition, value_transition};
-use crate::analysis::messages::{image_version, join_truncated, join_with_and};
-use crate::compare::impact::{FlavorEdit, FlavorEffect, Impact, ImpactEntryKind};
-use crate::compare::plan::{ChangedObject, FieldEdit};
 
 /// Returns a phrase that follows the description of an edit. A move is a sentence of its own.
 pub(crate) fn describe_flavor_effect(effect: &FlavorEffect) -> Option<String> {

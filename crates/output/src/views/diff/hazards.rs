@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::messages::{join_with_and, truncate_list};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::limit::Limit;
+use cpcap_base::message::Message;
+use cpcap_compare::plan::Harm;
+use cpcap_compare::verdict::{AssessedHazard, AssessedItem};
+use cpcap_gardener::shoot::validation::HazardKind;
+
 use super::context::ReportContext;
 use super::risks::describe_acceptance;
 use super::{EntryMarker, ReportEntry, ReportFinding};
-use crate::analysis::messages::{join_with_and, truncate_list};
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::limit::Limit;
-use crate::base::message::Message;
-use crate::compare::plan::Harm;
-use crate::compare::verdict::{AssessedHazard, AssessedItem};
-use crate::gardener::shoot::validation::HazardKind;
 
 /// The number of Shoots that an entry names.
 const MAX_NAMED: usize = 3;

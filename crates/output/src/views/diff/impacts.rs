@@ -1,25 +1,27 @@
 //! Describes one change: what differs, its effect and its cause.
 
+use cpcap_analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
+use cpcap_analysis::messages::maintenance::describe_missing_upgrade_path;
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_analysis::messages::{self, QuoteStyle, format_date};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::time::Time;
+use cpcap_compare::impact::{
+    CapabilityEdit, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactDetail,
+    ImpactEntry, ImpactEntryKind, ImpactKind, Lifecycle, MissingUpgradePath, RejectionScope,
+    list_capability_edits,
+};
+use cpcap_compare::plan::{ChangeState, ChangedObject};
+use cpcap_compare::verdict::is_general_default;
+use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
+
 use super::flavors::{describe_flavor_effect, describe_flavor_transition};
 use super::messages::{
     MAX_NAMES, artifact_transition, format_transition, name_list, remaining_references,
     value_transition,
 };
 use super::siblings::CombinedChange;
-use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
-use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
-use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{self, QuoteStyle, format_date};
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
-use crate::compare::impact::{
-    CapabilityEdit, ChangeValue, FlavorEffect, FlavorMove, Impact, ImpactCause, ImpactDetail,
-    ImpactEntry, ImpactEntryKind, ImpactKind, Lifecycle, MissingUpgradePath, RejectionScope,
-    list_capability_edits,
-};
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::compare::verdict::is_general_default;
-use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 
 /// A change with the context that is needed to describe it.
 pub(super) struct ChangeDescription<'a> {
@@ -273,7 +275,7 @@ impl<'a> ChangeDescription<'a> {
     /// Returns `m5.large with gardenlinux 1877.2.0 in eu, us: ami-1 → ami-2 (eu), ami-3 → ami-4 (us)`.
     fn artifact_changes(&self) -> String {
         let change = self.change;
-        let groups = messages::group_by_key(change.moves().iter().map(|replacement| {
+        let groups = group_by_key(change.moves().iter().map(|replacement| {
             (
                 (replacement.image, replacement.before.as_deref(), replacement.after.as_deref()),
                 replacement.region,

@@ -3,28 +3,27 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::shoot_counts::ShootCounts;
+use cpcap_base::config::risk::{RISK_NAMES, RiskKind};
+use cpcap_base::finding::{Finding, Subject};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{Place, Sources};
+use cpcap_base::text::KnownSecrets;
+use cpcap_compare::impact::{
+    Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope, ShootRisk,
+};
+use cpcap_compare::plan::{ChangeState, ChangedObject, OpenQuestion, OpenReason};
+use cpcap_compare::verdict::{Assessment, ChangeVerdict};
+use cpcap_gardener::maintenance::UpdateFailure;
+use cpcap_gardener::provider::lookup::NoArtifact;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::nodes::{JsonPoolPlan, pool_plans};
 use super::summary::AffectedCounts;
 use super::{EventJson, FindingJson, list_findings, messages};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::messages::codes::codes;
-use crate::base::config::risk::{RISK_NAMES, RiskKind};
-use crate::base::finding::{Finding, Subject};
-use crate::base::model::path::FieldPath;
-use crate::base::revisions::Revisions;
-use crate::base::source::{Place, Sources};
-use crate::base::text::KnownSecrets;
-use crate::compare::impact::{
-    Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope, ShootRisk,
-};
-use crate::compare::plan::{ChangeState, ChangedObject, OpenQuestion, OpenReason};
-use crate::compare::verdict::{Assessment, ChangeVerdict};
-use crate::gardener::maintenance::UpdateFailure;
-use crate::gardener::provider::lookup::NoArtifact;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -32,7 +31,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap diff --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct DiffReport<'a> {
+pub struct DiffReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The exit code. 0: accepted or unknown. 1: rejected, or denied by a `--deny-*` flag. 2:
@@ -322,7 +321,7 @@ struct JsonPool<'a> {
 }
 
 impl<'a> DiffReport<'a> {
-    pub(crate) fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
+    pub fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
         let comparison = assessment.comparison;
         let convert = |finding| convert_finding(finding, sources);
         let mut counts = BTreeMap::new();
@@ -504,27 +503,3 @@ fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
     }
     versions
 }
-
-codes!(OpenReason {
-    Self::Pairing(_) => "ambiguousPairing",
-    Self::Reference => "ambiguousReference",
-    Self::MissingProfiles(_) => "missingProfiles",
-    Self::NoShoots { .. } => "noShoots",
-    Self::RemovedUsers => "removedUsers",
-    Self::UnnamedVersions { .. } => "unnamedVersions",
-    Self::Unreadable(_) => "unreadable",
-});
-
-codes!(ChangeVerdict {
-    Self::Accepted => "accepted",
-    Self::Refused => "refused",
-    Self::NotKnown => "notKnown",
-});
-
-codes!(ChangeState {
-    Self::Added => "added",
-    Self::Removed => "removed",
-    Self::Changed => "changed",
-    Self::Renamed => "renamed",
-    Self::Same => "parent",
-});

@@ -3,11 +3,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::sanitize::escape_line;
+use cpcap_compare::verdict::Category;
+
+use super::status::{is_collapsible, section_heading};
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportStatus};
-use crate::base::sanitize::escape_line;
-use crate::compare::verdict::Category;
-use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_comment_cell};
-use crate::output::runner_commands::escape_runner_commands;
+use crate::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_comment_cell};
+use crate::runner_commands::escape_runner_commands;
 
 /// The maximum size of the comment in bytes.
 pub(crate) const LIMIT: usize = COMMENT_LIMIT;
@@ -20,7 +22,7 @@ const EDIT_TABLE_HEADER: &str = "\n| Edit |\n| --- |\n";
 
 impl ChangeReport {
     /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
-    pub(crate) fn markdown(&self) -> String {
+    pub fn markdown(&self) -> String {
         let icon = match self.status {
             ReportStatus::Passed => "✅",
             ReportStatus::Unknown => "❔",
@@ -100,9 +102,9 @@ impl ChangeReport {
         if !omitted.is_empty() {
             body += &self.note_omitted(omitted.len());
         }
-        let heading = section.heading();
+        let heading = section_heading(section);
         let is_short = section == Category::Routine && entries.len() <= MAX_VISIBLE_EDITS;
-        if section.is_collapsible() && !is_short {
+        if is_collapsible(section) && !is_short {
             format!(
                 "\n<details><summary>{heading} ({})</summary>\n{body}\n</details>\n",
                 entries.len()

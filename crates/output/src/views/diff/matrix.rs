@@ -2,15 +2,17 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::messages::image_version;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::text::KnownSecrets;
+use cpcap_compare::impact::{FlavorEffect, Impact, ImpactKind};
+
 use super::flavors::describe_flavor_transition;
 use super::messages::artifact_transition;
-use crate::analysis::messages::{group_by_key, image_version};
-use crate::base::text::KnownSecrets;
-use crate::compare::impact::{FlavorEffect, Impact, ImpactKind};
 
 /// The combinations of machine type and image version that a change affects.
 #[derive(Clone, Debug)]
-pub(crate) struct ChangeMatrix {
+pub struct ChangeMatrix {
     pub object: String,
     pub columns: Vec<String>,
     /// For each impact, its changes by column.

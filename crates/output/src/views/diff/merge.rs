@@ -2,16 +2,18 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::messages::join_with_and;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::verdict::{Category, EditKey, Timeline};
+
 use super::affected::AffectedShoot;
 use super::condense::condense_entries;
 use super::entry::{AFFECTS, EntrySubject, REGIONS};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::collect_distinct;
 use super::{EntryDetail, ReportEntry};
-use crate::analysis::messages::{group_by_key, join_with_and};
-use crate::base::model::natural::compare_naturally;
-use crate::base::sort::StableSort as _;
-use crate::compare::verdict::{Category, EditKey, Timeline};
 
 /// The details that are about the whole entry, and stay at its end.
 const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];

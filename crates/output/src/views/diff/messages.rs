@@ -2,20 +2,22 @@
 
 use std::fmt::Display;
 
-use crate::analysis::embedded::SYNCHRONIZED_HELP;
-use crate::analysis::embedded::synchronized::is_in_incomplete_profile;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder};
-use crate::analysis::messages::{self, join_with_and, join_with_commas, pluralize};
-use crate::base::model::object::qualified_name;
-use crate::base::source::{Place, Sources};
-use crate::compare::impact::{AffectedPool, Impact};
-use crate::compare::plan::{
+use cpcap_analysis::embedded::SYNCHRONIZED_HELP;
+use cpcap_analysis::embedded::synchronized::is_in_incomplete_profile;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder};
+use cpcap_analysis::messages::{self, join_with_and, join_with_commas, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::qualified_name;
+use cpcap_base::source::{Place, Sources};
+use cpcap_compare::impact::{AffectedPool, Impact};
+use cpcap_compare::plan::{
     ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason,
 };
-use crate::compare::verdict::Category;
-use crate::output::findings::format_counts;
-use crate::output::views::short_artifact_name;
+use cpcap_compare::verdict::Category;
+
+use crate::findings::format_counts;
+use crate::views::short_artifact_name;
 
 /// Longer lists of names are abbreviated.
 pub(super) const MAX_NAMES: usize = 4;
@@ -232,7 +234,7 @@ pub(super) fn list_shoots<'a>(
     let duplicates = messages::names_in_several_files(
         pools.iter().map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
     );
-    let shoots = messages::group_by_key(pools.iter().map(|pool| (pool.at, pool)));
+    let shoots = group_by_key(pools.iter().map(|pool| (pool.at, pool)));
     let shoots = shoots.into_iter().map(|(place, pools)| {
         let key = (pools[0].namespace, pools[0].shoot);
         let mut name = qualified_name(key.0, key.1);

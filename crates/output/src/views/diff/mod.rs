@@ -35,9 +35,8 @@ mod text;
 mod timeline;
 mod value_diff;
 
-pub(crate) use coverage::{
-    CoverageJson, describe_gaps, list_gap_wordings, name_owners, shorten_path,
-};
+pub use coverage::shorten_path;
+pub(crate) use coverage::{CoverageJson, describe_gaps, list_gap_wordings, name_owners};
 pub(crate) use entry::{EntryDetail, ReportEntry};
 pub(crate) use failure_causes::{describe_reclassification, summarize_cause};
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
@@ -45,24 +44,25 @@ pub(crate) use first_line::CheckOutcome;
 pub(crate) use flavors::describe_flavor_effect;
 pub(crate) use hazards::describe_harm;
 pub(crate) use impacts::describe_entry;
-pub(crate) use json::DiffReport;
+pub use json::DiffReport;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub(crate) use merge::merge_entries;
 pub(crate) use messages::format_transition;
 pub(crate) use nodes::{describe_node_counts, describe_totals, list_shoot_names};
 pub(crate) use releases::describe_release;
+pub use report::ChangeReport;
 pub(crate) use report::{
-    ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices, list_review_findings,
+    LandscapeResult, list_entries, list_findings, list_matrices, list_review_findings,
 };
 pub(crate) use siblings::collect_distinct;
-pub(crate) use status::{EntryMarker, ReportStatus};
+pub(crate) use status::{EntryMarker, ReportStatus, section_heading};
 pub(crate) use timeline::{
     EventJson, TimelineTable, describe_restarts, describe_updates, list_release_effects,
 };
 
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ReportExtent {
+pub struct ReportExtent {
     /// The maximum number of entries per section.
     pub max_impacts: usize,
 }

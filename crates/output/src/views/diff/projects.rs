@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::messages::{format_date, truncate_list};
-use crate::base::limit::Limit;
-use crate::compare::impact::{Impact, ImpactEntryKind, ImpactKind};
-use crate::compare::plan::ProjectEffects;
+use cpcap_analysis::messages::{format_date, truncate_list};
+use cpcap_base::limit::Limit;
+use cpcap_compare::impact::{Impact, ImpactEntryKind, ImpactKind};
+use cpcap_compare::plan::ProjectEffects;
 
 /// A detail names this many projects, or entries of one project, unless the report is expanded.
 const MAX_LISTED: usize = 4;

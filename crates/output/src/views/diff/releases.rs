@@ -2,17 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::messages::losses::suggest_remedy;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::finding::Finding;
+use cpcap_compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
+use cpcap_compare::plan::ChangedObject;
+use cpcap_compare::verdict::{Category, EditKey, ReleaseScope, unite_pools};
+
 use super::ReportEntry;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_title;
 use super::projects::{describe_owners, join};
-use crate::analysis::messages::losses::suggest_remedy;
-use crate::analysis::messages::pluralize;
-use crate::base::finding::Finding;
-use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
-use crate::compare::plan::ChangedObject;
-use crate::compare::verdict::{Category, EditKey, ReleaseScope, unite_pools};
 
 const CODE: &str = "check/release";
 

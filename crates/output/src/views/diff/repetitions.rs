@@ -3,10 +3,11 @@
 use std::collections::{HashMap, HashSet};
 use std::iter::once;
 
+use cpcap_compare::verdict::Category;
+
 use super::report::ChangeReport;
 use super::status::EntryMarker;
 use super::timeline::TimelineTable;
-use crate::compare::verdict::Category;
 
 impl ChangeReport {
     pub(crate) fn drop_repetitions(&mut self) {

@@ -3,6 +3,23 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Sources;
+use cpcap_base::text::KnownSecrets;
+use cpcap_compare::changed_files::DELETED_IN_USE;
+use cpcap_compare::plan::{
+    ChangeState, ChangedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
+};
+use cpcap_compare::verdict::{
+    AssessedItem, Assessment, Category, EditKey, Failures, ItemContent, Verdict,
+};
+use cpcap_gardener::nodes::NodeAction;
+
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::failure_causes::is_about_repository;
@@ -12,27 +29,11 @@ use super::{
     TimelineTable, describe_entry, fields, hazards, merge_entries, messages, nodes, releases,
     risks, routine, stages, summarize_cause, summary,
 };
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::object::ObjectKind;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
-use crate::base::text::KnownSecrets;
-use crate::compare::changed_files::DELETED_IN_USE;
-use crate::compare::plan::{
-    ChangeState, ChangedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
-};
-use crate::compare::verdict::{
-    AssessedItem, Assessment, Category, EditKey, Failures, ItemContent, Verdict,
-};
-use crate::gardener::nodes::NodeAction;
-use crate::output::findings::group_similar;
+use crate::findings::group_similar;
 
 /// The report on a change. It owns its text, so callers can extend it or combine several.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ChangeReport {
+pub struct ChangeReport {
     /// The command that produced the report.
     pub command: &'static str,
     pub status: ReportStatus,
@@ -61,7 +62,7 @@ pub(crate) struct ChangeReport {
 
 /// The result in one landscape.
 #[derive(Clone, Debug)]
-pub(crate) struct LandscapeResult {
+pub struct LandscapeResult {
     pub name: String,
     pub status: ReportStatus,
     pub headline: String,
@@ -71,11 +72,7 @@ pub(crate) struct LandscapeResult {
 
 impl ChangeReport {
     /// Builds the report. With `expand`, lists are not abbreviated.
-    pub(crate) fn from_assessment(
-        assessment: &Assessment<'_>,
-        sources: &Sources,
-        expand: bool,
-    ) -> Self {
+    pub fn from_assessment(assessment: &Assessment<'_>, sources: &Sources, expand: bool) -> Self {
         let summary = &assessment.summary;
         let entries = list_entries(assessment, sources, expand);
         let entries = merge_entries(entries, &summary.timeline, &[], expand);
@@ -116,7 +113,7 @@ impl ChangeReport {
         report.without_secrets(&sources.list_message_secrets())
     }
 
-    pub(crate) fn without_secrets(mut self, secrets: &KnownSecrets) -> Self {
+    pub fn without_secrets(mut self, secrets: &KnownSecrets) -> Self {
         let hide = |text: &mut String| secrets.hide_in(text);
         hide(&mut self.headline);
         hide(&mut self.hint);

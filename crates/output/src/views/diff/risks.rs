@@ -2,6 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::messages::{format_date, pluralize};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::finding::Finding;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_base::source::Place;
+use cpcap_compare::impact::{
+    AffectedPool, FlavorEffect, Impact, ImpactCause, ImpactEntry, ImpactKind, ShootRisk,
+};
+use cpcap_compare::plan::ChangedObject;
+use cpcap_compare::verdict::{
+    AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
+    unite_pools,
+};
+
 use super::affected::{AffectedShoot, describe_shoots};
 use super::availability::changes_availability;
 use super::context::{ReportContext, object_finding};
@@ -11,23 +29,7 @@ use super::messages::{name_list, object_title};
 use super::projects::{describe_overrides, describe_owners};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
-use crate::analysis::messages::{format_date, group_by_key, pluralize};
-use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
-use crate::base::limit::Limit;
-use crate::base::model::natural::compare_naturally;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
-use crate::compare::impact::{
-    AffectedPool, FlavorEffect, Impact, ImpactCause, ImpactEntry, ImpactKind, ShootRisk,
-};
-use crate::compare::plan::ChangedObject;
-use crate::compare::verdict::{
-    AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
-    unite_pools,
-};
-use crate::output::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
+use crate::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
 
 /// Up to this many further effects are all listed.
 const MAX_EFFECTS: usize = 2;

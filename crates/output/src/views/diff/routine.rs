@@ -2,6 +2,14 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::Subject;
+use cpcap_base::grouping::group_by_key;
+use cpcap_compare::impact::{
+    ChangeValue, FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind,
+};
+use cpcap_compare::plan::{ChangeState, ChangedObject};
+use cpcap_compare::verdict::{Category, EditKey, ItemContent, unite_pools};
+
 use super::availability::changes_availability;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
@@ -10,13 +18,6 @@ use super::impacts::ChangeDescription;
 use super::projects::{describe_claims, describe_overrides};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{EntryMarker, ReportEntry, messages};
-use crate::analysis::messages::group_by_key;
-use crate::base::finding::Subject;
-use crate::compare::impact::{
-    ChangeValue, FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind,
-};
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::compare::verdict::{Category, EditKey, ItemContent, unite_pools};
 
 /// In an object with more edits than this, even two of the same kind share an entry.
 const MAX_SEPARATE_EDITS: usize = 6;

@@ -2,16 +2,18 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::availability::{changes_availability, describe_availability};
-use super::messages::{MAX_NAMES, value_transition};
-use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
-use crate::base::model::natural::compare_naturally;
-use crate::base::revisions::Revisions;
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::{
+use cpcap_analysis::messages::{join_truncated, join_with_and, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::impact::{
     ArtifactReplacement, ChangeValue, FlavorEffect, Impact, ImpactCause, ImpactDetail,
     ImpactEntryKind, ImpactKind, RejectionScope,
 };
+
+use super::availability::{changes_availability, describe_availability};
+use super::messages::{MAX_NAMES, value_transition};
 
 /// Up to this many edits of the same kind are listed individually.
 pub(super) const MAX_UNGROUPED: usize = 3;

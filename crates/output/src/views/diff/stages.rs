@@ -1,11 +1,12 @@
 //! Describes a version that skips a stage of the promotion order.
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_compare::verdict::{AssessedItem, EditKey, RiskDecision, SkippedStage};
+
 use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::risks::describe_acceptance;
 use super::{ReportEntry, ReportFinding};
-use crate::base::config::risk::RiskKind;
-use crate::compare::verdict::{AssessedItem, EditKey, RiskDecision, SkippedStage};
 
 const KIND: RiskKind = RiskKind::StageSkipped;
 

@@ -1,11 +1,12 @@
 //! The overall result of a report, its sections, and their signs.
 
-use crate::compare::verdict::{Category, Verdict};
-use crate::output::Color;
+use cpcap_compare::verdict::{Category, Verdict};
+
+use crate::Color;
 
 /// The overall result, best first. Only `Passed` is shown in green.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReportStatus {
+pub enum ReportStatus {
     #[default]
     Passed,
     /// Nothing was found, but something was not checked.
@@ -51,7 +52,7 @@ impl From<Verdict> for ReportStatus {
 
 /// The sign in front of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum EntryMarker {
+pub enum EntryMarker {
     Failure,
     Warning,
     Unknown,
@@ -79,41 +80,41 @@ impl EntryMarker {
 }
 
 /// Each category is a section of the report.
-impl Category {
-    pub(crate) fn heading(self) -> &'static str {
-        match self {
-            Self::Error => "Errors",
-            Self::Risk => "Risks to running Shoots",
-            Self::Denied => "Denied by --deny-impact",
-            Self::Unknown => "Could not be checked",
-            Self::NotApplied => "Not applied",
-            Self::Gap => "Not checked",
-            Self::Blocker => "Existing errors that block the deployment",
-            Self::Policy => "This change modifies the check itself",
-            Self::Accepted => "Accepted risks",
-            Self::Nodes => "Nodes",
-            Self::Warning => "New warnings",
-            Self::Existing => "Existing problems, which do not fail the check",
-            Self::Advice => "Before you apply",
-            Self::Unanalyzed => "Review by hand",
-            Self::Routine => "Changes",
-            Self::Note => "Notes",
-        }
+pub(crate) fn section_heading(section: Category) -> &'static str {
+    match section {
+        Category::Error => "Errors",
+        Category::Risk => "Risks to running Shoots",
+        Category::Denied => "Denied by --deny-impact",
+        Category::Unknown => "Could not be checked",
+        Category::NotApplied => "Not applied",
+        Category::Gap => "Not checked",
+        Category::Blocker => "Existing errors that block the deployment",
+        Category::Policy => "This change modifies the check itself",
+        Category::Accepted => "Accepted risks",
+        Category::Nodes => "Nodes",
+        Category::Warning => "New warnings",
+        Category::Existing => "Existing problems, which do not fail the check",
+        Category::Advice => "Before you apply",
+        Category::Unanalyzed => "Review by hand",
+        Category::Routine => "Changes",
+        Category::Note => "Notes",
     }
+}
 
-    /// Returns whether a format may hide the section until the reader expands it.
-    pub(crate) fn is_collapsible(self) -> bool {
-        matches!(self, Self::Routine | Self::Existing | Self::Note)
-    }
+/// Returns whether a format may hide the section until the reader expands it.
+pub(crate) fn is_collapsible(section: Category) -> bool {
+    matches!(section, Category::Routine | Category::Existing | Category::Note)
+}
 
-    pub(super) fn default_marker(self) -> EntryMarker {
-        match self {
-            Self::Error | Self::Denied => EntryMarker::Failure,
-            Self::Risk | Self::Policy | Self::Accepted | Self::Warning => EntryMarker::Warning,
-            Self::NotApplied | Self::Blocker => EntryMarker::Warning,
-            Self::Unknown | Self::Gap => EntryMarker::Unknown,
-            Self::Nodes | Self::Unanalyzed | Self::Routine => EntryMarker::Changed,
-            Self::Advice | Self::Existing | Self::Note => EntryMarker::Note,
+pub(super) fn default_marker(section: Category) -> EntryMarker {
+    match section {
+        Category::Error | Category::Denied => EntryMarker::Failure,
+        Category::Risk | Category::Policy | Category::Accepted | Category::Warning => {
+            EntryMarker::Warning
         }
+        Category::NotApplied | Category::Blocker => EntryMarker::Warning,
+        Category::Unknown | Category::Gap => EntryMarker::Unknown,
+        Category::Nodes | Category::Unanalyzed | Category::Routine => EntryMarker::Changed,
+        Category::Advice | Category::Existing | Category::Note => EntryMarker::Note,
     }
 }

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::source::Sources;
+use cpcap_compare::plan::{ChangeState, ChangedObject};
+use cpcap_compare::verdict::{Assessment, Category, ItemContent};
+
 use super::messages;
-use crate::analysis::messages::pluralize;
-use crate::base::source::Sources;
-use crate::compare::plan::{ChangeState, ChangedObject};
-use crate::compare::verdict::{Assessment, Category, ItemContent};
-use crate::output::findings::format_counts;
+use crate::findings::format_counts;
 
 /// Returns a line such as `1 object changed; 1 error, 2 risks; 1 Shoot affected`.
 pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {

@@ -1,19 +1,20 @@
 //! Renders the report for a terminal.
 
+use cpcap_base::limit::Limit;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::verdict::Category;
 use similar::ChangeTag;
 
+use super::status::section_heading;
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
-use crate::base::limit::Limit;
-use crate::base::sort::StableSort as _;
-use crate::compare::verdict::Category;
-use crate::output::{
+use crate::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker, StyledText, TableCell,
     TextStyle,
 };
 
 impl ChangeReport {
     /// Renders the report. `--quiet` drops the verdict and the totals.
-    pub(crate) fn document(&self, extent: ReportExtent) -> Document {
+    pub fn document(&self, extent: ReportExtent) -> Document {
         let mut out = Document::default();
         let sections = self.sections();
         out.remark(|out| {
@@ -86,7 +87,7 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: Limit, out:
         }
         _ => TextStyle::PLAIN,
     };
-    out.line([StyledText::new(section.heading(), style.bold())]);
+    out.line([StyledText::new(section_heading(section), style.bold())]);
     let mut entries = entries.to_vec();
     if !limit.allows(entries.len()) {
         // Additions matter least, so they are omitted first.

@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::analysis::forecast::format_value_changes;
-use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::model::natural::compare_naturally;
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind};
-use crate::compare::verdict::{
+use cpcap_analysis::forecast::format_value_changes;
+use cpcap_analysis::messages::rejections::format_version;
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::natural::compare_naturally;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::impact::{ReleaseEffect, ReleaseEffectKind};
+use cpcap_compare::verdict::{
     EventKind, EventTime, ReleaseScope, ShootId, ShootNodes, Timeline, TimelineEvent,
 };
-use crate::gardener::nodes::{NodeRange, NodeTiming};
+use cpcap_gardener::nodes::{NodeRange, NodeTiming};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 /// With more landscapes than this, one column lists them all.
 const MAX_LANDSCAPE_COLUMNS: usize = 4;
@@ -23,13 +23,13 @@ const MAX_LISTED_VERSIONS: usize = 2;
 
 /// The timeline as text. The last columns count Shoots.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct TimelineTable {
+pub struct TimelineTable {
     pub shoot_columns: Vec<String>,
     pub rows: Vec<TimelineRow>,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct TimelineRow {
+pub struct TimelineRow {
     pub when: String,
     pub what: String,
     /// Whether the node plan lacks it or its date.

@@ -1,13 +1,12 @@
 //! Shows the difference between two values as a short YAML diff.
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::line_diff::{DiffLine, diff_lines};
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::ManifestValue;
+use cpcap_base::yaml;
 use serde_json::Value;
 use similar::ChangeTag;
-
-use crate::analysis::messages::pluralize;
-use crate::base::line_diff::{DiffLine, diff_lines};
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ManifestValue;
-use crate::base::yaml;
 
 /// A longer diff is complete only with `--expand`.
 const MAX_LINES: usize = 40;
@@ -15,7 +14,7 @@ const MAX_LINES: usize = 40;
 const CONTEXT_LINES: usize = 2;
 
 #[derive(Clone, Debug)]
-pub(crate) struct ValueDiffLine {
+pub struct ValueDiffLine {
     pub tag: ChangeTag,
     pub text: String,
 }

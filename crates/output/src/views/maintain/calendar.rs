@@ -2,64 +2,63 @@
 
 use std::collections::HashMap;
 
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::format_lifecycle;
-use crate::ops::maintain::{TimelineChange, VersionCalendar, VersionTimeline};
-use crate::output::views::maintain::document::{describe_scope, version_cells};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::impact::format_lifecycle;
+use cpcap_ops::maintain::{TimelineChange, VersionCalendar, VersionTimeline};
+
+use crate::views::maintain::document::{describe_scope, start_label, version_cells, write_dates};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 const CHANGES: [&str; 5] = ["Component", "Version", "Change", "Before", "After"];
 const FORCED_UPDATES: [&str; 5] = ["Date", "Component", "Version", "Target", "Applies to"];
 
-impl VersionCalendar<'_> {
-    /// Lists the classification changes and the missing upgrade paths.
-    pub(crate) fn render_dates(&self, explain: bool) -> Document {
-        let mut out = Document::default();
-        self.profile.write_dates(explain, &mut out);
-        out
-    }
+/// Lists the classification changes and the missing upgrade paths.
+pub(crate) fn render_dates(calendar: &VersionCalendar<'_>, explain: bool) -> Document {
+    let mut out = Document::default();
+    write_dates(&calendar.profile, explain, &mut out);
+    out
+}
 
-    /// Lists the forced updates that follow each expiration.
-    pub(crate) fn render_forced_updates(&self, explain: bool) -> Document {
-        let mut out = Document::default();
-        let mut timelines: Vec<_> =
-            self.timelines.iter().filter(|timeline| !timeline.targets.is_empty()).collect();
-        if timelines.is_empty() {
-            return out;
-        }
-        timelines.stable_sort_by_key(|timeline| timeline.expiration);
-        out.wrapped(
-            0,
-            "When a version expires, maintenance force-updates the Shoots that run it. \
-             Worker pools with additional container runtimes or in-place updates may get a \
-             different target.",
-        );
-        let mut table = DocumentTable::new(FORCED_UPDATES, ColumnWidths::Natural);
-        for timeline in timelines {
-            let [component, version] = version_cells(timeline.image, timeline.version);
-            let date = timeline
-                .expiration
-                .map_or_else(|| self.profile.start_label().to_owned(), |date| date.to_string());
-            for target in &timeline.targets {
-                let is_for_all = target.machine_types.is_empty();
-                table.row([
-                    date.clone(),
-                    component.clone(),
-                    version.clone(),
-                    version_cells(None, target.version)[1].clone(),
-                    describe_scope(
-                        timeline.image,
-                        &target.machine_types,
-                        (is_for_all, false),
-                        &target.kubernetes,
-                        explain,
-                    ),
-                ]);
-            }
-        }
-        out.push(DocumentBlock::Table(table));
-        out
+/// Lists the forced updates that follow each expiration.
+pub(crate) fn render_forced_updates(calendar: &VersionCalendar<'_>, explain: bool) -> Document {
+    let mut out = Document::default();
+    let mut timelines: Vec<_> =
+        calendar.timelines.iter().filter(|timeline| !timeline.targets.is_empty()).collect();
+    if timelines.is_empty() {
+        return out;
     }
+    timelines.stable_sort_by_key(|timeline| timeline.expiration);
+    out.wrapped(
+        0,
+        "When a version expires, maintenance force-updates the Shoots that run it. \
+         Worker pools with additional container runtimes or in-place updates may get a \
+         different target.",
+    );
+    let mut table = DocumentTable::new(FORCED_UPDATES, ColumnWidths::Natural);
+    for timeline in timelines {
+        let [component, version] = version_cells(timeline.image, timeline.version);
+        let date = timeline
+            .expiration
+            .map_or_else(|| start_label(&calendar.profile).to_owned(), |date| date.to_string());
+        for target in &timeline.targets {
+            let is_for_all = target.machine_types.is_empty();
+            table.row([
+                date.clone(),
+                component.clone(),
+                version.clone(),
+                version_cells(None, target.version)[1].clone(),
+                describe_scope(
+                    timeline.image,
+                    &target.machine_types,
+                    (is_for_all, false),
+                    &target.kubernetes,
+                    explain,
+                ),
+            ]);
+        }
+    }
+    out.push(DocumentBlock::Table(table));
+    out
 }
 
 /// The old and new lifecycle of a version.

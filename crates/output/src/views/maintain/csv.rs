@@ -1,9 +1,11 @@
 //! Renders the maintenance report as CSV.
 
-use crate::base::model::time::Time;
-use crate::gardener::maintenance::UpdateCause;
-use crate::ops::maintain::{ProfileForecast, ShootForecast, VersionDetails};
-use crate::output::csv::write_record;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::maintenance::UpdateCause;
+use cpcap_ops::maintain::{ProfileForecast, ShootForecast, VersionDetails};
+
+use super::document::{artifact_cell, flavor_cell};
+use crate::csv::write_record;
 
 const SHOOTS: &str = "file,namespace,shoot,profile,date,at,pool,what,image,strategy,version,classification,flavor,artifact,outcome,to,\
                       to_classification,to_flavor,to_artifact,cause,reason";
@@ -12,7 +14,7 @@ const PROFILES: &str =
 
 /// Writes one row per Shoot, window and component.
 #[must_use]
-pub(crate) fn shoots(shoots: &[ShootForecast<'_>]) -> String {
+pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
     let mut out = format!("{SHOOTS}\n");
     for shoot in shoots {
         for (window, entry) in shoot
@@ -58,14 +60,14 @@ fn format_cells(details: &VersionDetails<'_>) -> [String; 4] {
     [
         details.version.to_owned(),
         details.classification.unwrap_or_default().to_owned(),
-        details.flavor_cell(),
-        details.artifact.clone().unwrap_or_else(|| details.artifact_cell()),
+        flavor_cell(details),
+        details.artifact.clone().unwrap_or_else(|| artifact_cell(details)),
     ]
 }
 
 /// Writes a `transition` row per classification change and a `stuck` row per missing upgrade path.
 #[must_use]
-pub(crate) fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
+pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
     let mut out = format!("{PROFILES}\n");
     for profile in profiles {
         let file = profile.place.file;

@@ -1,21 +1,21 @@
 //! The nodes that maintenance replaces, per pool in JSON and per date in the summary.
 
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::nodes::{NodeAction, NodeRange};
+use cpcap_ops::maintain::{MaintainReport, MaintenanceForecast, NodesOnDate};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::base::limit::Limit;
-use crate::base::model::time::Time;
-use crate::gardener::nodes::{NodeAction, NodeRange};
-use crate::ops::maintain::{MaintainReport, MaintenanceForecast, NodesOnDate};
-use crate::output::views::maintain::settings::{ChangedSetting, list_changed_settings};
-use crate::output::views::maintain::updates::{describe_date, write_omitted};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::views::maintain::settings::{ChangedSetting, list_changed_settings};
+use crate::views::maintain::updates::{describe_date, write_omitted};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The output of `cpcap maintain --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "MaintainReport")]
-pub(crate) struct MaintainJson<'a> {
+pub struct MaintainJson<'a> {
     #[serde(flatten)]
     pub report: &'a MaintainReport<'a>,
     /// What each window does to the nodes of each pool. Hibernated Shoots have none.
@@ -51,10 +51,7 @@ struct JsonPoolUpdate<'a> {
 }
 
 impl<'a> MaintainJson<'a> {
-    pub(crate) fn new(
-        forecast: &'a MaintenanceForecast<'a>,
-        withheld: &'a [UnknownAnswer],
-    ) -> Self {
+    pub fn new(forecast: &'a MaintenanceForecast<'a>, withheld: &'a [UnknownAnswer]) -> Self {
         let nodes = forecast.pool_updates().into_iter().map(|update| JsonPoolUpdate {
             shoot: update.shoot.qualified_name(),
             pool: update.pool,

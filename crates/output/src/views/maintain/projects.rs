@@ -2,23 +2,24 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::projects::Projects;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_ops::maintain::MaintenanceForecast;
+use cpcap_ops::maintain::SimulatedShoot;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{group_by_key, pluralize};
-use crate::analysis::projects::Projects;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::ops::maintain::MaintenanceForecast;
-use crate::ops::maintain::SimulatedShoot;
-use crate::output::csv::write_record;
-use crate::output::views::maintain::settings::describe_changed_settings;
-use crate::output::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, share_layout};
+use crate::csv::write_record;
+use crate::views::maintain::settings::describe_changed_settings;
+use crate::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable, share_layout};
 
 /// The projects that have updates or failures, by name.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct ProjectUpdates<'a>(Vec<AffectedProject<'a>>);
+pub struct ProjectUpdates<'a>(Vec<AffectedProject<'a>>);
 
 /// A project with updates or failures.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -51,7 +52,7 @@ struct UpdatedShoot<'a> {
 }
 
 impl<'a> ProjectUpdates<'a> {
-    pub(crate) fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
+    pub fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
         let mut by_project: BTreeMap<_, Vec<UpdatedShoot<'a>>> = BTreeMap::new();
         for (shoot, SimulatedShoot { item, .. }) in
             forecast.report.shoots.iter().zip(&forecast.shoots)
@@ -119,7 +120,7 @@ impl<'a> ProjectUpdates<'a> {
     }
 
     /// Writes one row per Shoot and update.
-    pub(crate) fn csv(&self) -> String {
+    pub fn csv(&self) -> String {
         let mut out = "project,owner,created_by,namespace,shoot,profile,date,component,pools,\
                        version,target,update,reason\n"
             .to_owned();

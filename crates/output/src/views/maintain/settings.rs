@@ -1,19 +1,19 @@
 //! The settings that maintenance removes or rewrites, in JSON and in the summary.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_ops::maintain::SimulatedShoot;
+use cpcap_ops::maintain::{
+    MaintenanceForecast, SettingChange, ShootForecast, WindowCleanup, list_cleanups,
+};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
-use crate::base::limit::Limit;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::ops::maintain::SimulatedShoot;
-use crate::ops::maintain::{
-    MaintenanceForecast, SettingChange, ShootForecast, WindowCleanup, list_cleanups,
-};
-use crate::output::views::maintain::updates::{describe_date, write_omitted};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::views::maintain::updates::{describe_date, write_omitted};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// A setting of a Shoot that a window removes or rewrites.
 #[derive(Debug, Serialize, JsonSchema)]

@@ -3,24 +3,22 @@
 use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::messages::{format_date, join_truncated, pluralize};
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_ops::maintain::{
+    MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome, VARIANT_REMARK, VariantChange,
+};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{format_date, join_truncated, pluralize};
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::base::limit::Limit;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::ops::maintain::{
-    MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome, VARIANT_REMARK, VariantChange,
-};
-use crate::output::views::maintain::nodes::write_nodes;
-use crate::output::views::maintain::projects::ProjectUpdates;
-use crate::output::views::maintain::settings::{
-    ChangedSetting, list_changed_settings, write_settings,
-};
-use crate::output::views::maintain::updates::{describe_date, list_updates, write_omitted};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::views::maintain::nodes::write_nodes;
+use crate::views::maintain::projects::ProjectUpdates;
+use crate::views::maintain::settings::{ChangedSetting, list_changed_settings, write_settings};
+use crate::views::maintain::updates::{describe_date, list_updates, write_omitted};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The maximum number of rows per section on a terminal.
 const MAX_ROWS: usize = 6;
@@ -28,7 +26,7 @@ const MAX_ROWS: usize = 6;
 /// The output of `cpcap maintain --summary --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MaintenanceSummary<'a> {
+pub struct MaintenanceSummary<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The number of Shoots by their most severe result.
@@ -120,7 +118,7 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
+    pub fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
         let shoots = &forecast.report.shoots;
         let unknown = forecast.unanswered.len() + forecast.unknown.len();
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
@@ -200,7 +198,7 @@ impl<'a> MaintenanceSummary<'a> {
     }
 
     /// Renders the summary. `abbreviate` limits the rows of each section, unless they are projects.
-    pub(crate) fn document(&self, abbreviate: bool) -> Document {
+    pub fn document(&self, abbreviate: bool) -> Document {
         let mut out = self.headline();
         out.append(match &self.projects {
             Some(projects) => projects.document(),

@@ -2,12 +2,13 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::time::Time;
+use cpcap_ops::maintain::{ShootForecast, UpdateOutcome};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::model::time::Time;
-use crate::ops::maintain::{ShootForecast, UpdateOutcome};
-use crate::output::Document;
+use super::document::list_changed_rows;
+use crate::Document;
 
 /// An update of one version of a Shoot, in one or more worker pools.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -49,7 +50,7 @@ impl<'a> ShootUpdate<'a> {
 pub(crate) fn list_updates<'a>(shoot: &'a ShootForecast<'a>) -> Vec<ShootUpdate<'a>> {
     let mut updates: Vec<ShootUpdate<'a>> = Vec::new();
     let mut indices = HashMap::new();
-    for (window, version) in shoot.changed_rows() {
+    for (window, version) in list_changed_rows(shoot) {
         let outcome = match version.outcome {
             UpdateOutcome::Stays => continue,
             _ if version.moves_to_nothing => UpdateOutcome::Fails,

@@ -1,23 +1,21 @@
 //! The short answer for a machine type and an image: the flavor and provider image of one version,
 //! why that flavor wins, and the versions whose answer differs.
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::kubelets::NO_KUBERNETES;
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::model::lifecycle::Classification;
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::{Answer, RegionalResult};
-use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::comparison::{self, ComparisonTable};
-use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
-use crate::output::views::match_::versions::{
-    self, VersionList, default_index, describe_lifecycle,
-};
-use crate::output::views::match_::{
-    MatchDisplayOptions, artifacts, messages, pairs, regions, selection,
-};
-use crate::output::{Document, StyledText};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::kubelets::NO_KUBERNETES;
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::flavor_map::{Answer, RegionalResult};
+use cpcap_gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
+use cpcap_ops::match_::MappedResult;
+
+use crate::views::match_::comparison::{self, ComparisonTable};
+use crate::views::match_::printer::{MatchStatus, version_name, write_status_line};
+use crate::views::match_::versions::{self, VersionList, default_index, describe_lifecycle};
+use crate::views::match_::{MatchDisplayOptions, artifacts, messages, pairs, regions, selection};
+use crate::{Document, StyledText};
 
 /// More versions of one classification are counted instead of named.
 const MAX_NAMED: usize = 3;

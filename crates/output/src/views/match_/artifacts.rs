@@ -1,21 +1,21 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::flavors::describe_fallback;
-use crate::analysis::messages::{artifacts, capitalize, group_by_key};
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::{Answer, MapCell, MissingImage};
-use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::PairVerdict;
-use crate::gardener::provider::lookup::{InRegions, NoArtifact};
-use crate::gardener::provider::part::Undecodable;
-use crate::ops::match_::{ArtifactContext, MappedResult};
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::printer::{
-    MatchStatus, machine_name, version_name, write_status_line,
-};
-use crate::output::views::short_artifact_name;
-use crate::output::{Document, StyledText, TextStyle};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::flavors::describe_fallback;
+use cpcap_analysis::messages::{artifacts, capitalize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::flavor_map::{Answer, MapCell, MissingImage};
+use cpcap_gardener::image_selection::Fallback;
+use cpcap_gardener::matching::PairVerdict;
+use cpcap_gardener::provider::lookup::{InRegions, NoArtifact};
+use cpcap_gardener::provider::part::Undecodable;
+use cpcap_ops::match_::{ArtifactContext, MappedResult};
+
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::printer::{MatchStatus, machine_name, version_name, write_status_line};
+use crate::views::short_artifact_name;
+use crate::{Document, StyledText, TextStyle};
 
 /// The maximum number of versions per group whose artifacts are shown.
 const SHOWN: usize = 3;
@@ -67,7 +67,7 @@ pub(super) fn write_decode_failure(error: &Undecodable, out: &mut Document) {
 const SHOWN_PLACES: usize = 12;
 
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
-pub(crate) fn render_by_machine_type(
+pub fn render_by_machine_type(
     view: &MappedResult<'_>,
     options: MatchDisplayOptions,
 ) -> Option<Document> {

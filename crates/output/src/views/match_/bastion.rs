@@ -2,18 +2,19 @@
 
 use std::fmt::Display;
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::{bastion as describe, capitalize};
-use crate::base::sanitize::escape_line;
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::{bastion as describe, capitalize};
+use cpcap_base::sanitize::escape_line;
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{
     BastionChoiceReason, BastionSelection, PairVerdict, VersionExclusion, machine_exclusions,
     version_exclusion,
 };
-use crate::ops::match_::{MappedResult, ResolvedBastion};
-use crate::output::Document;
-use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
-use crate::output::views::match_::{MatchDisplayOptions, artifacts};
+use cpcap_ops::match_::{MappedResult, ResolvedBastion};
+
+use crate::Document;
+use crate::views::match_::printer::{MatchStatus, version_name, write_status_line};
+use crate::views::match_::{MatchDisplayOptions, artifacts};
 
 /// Returns the requested regions in which no zone offers the machine type.
 pub(super) fn unavailable_regions<'t>(

@@ -1,14 +1,15 @@
 //! The bit table of `--explain`: one column per capability value, one row for the machine type and
 //! each flavor.
 
-use crate::base::sanitize::escape_line;
-use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
-use crate::ops::match_::MappedResult;
-use crate::output::Document;
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::comparison::list_row_names;
-use crate::output::views::match_::printer::{MatchStatus, write_line};
-use crate::output::wrap::{display_width, pad_to_width};
+use cpcap_base::sanitize::escape_line;
+use cpcap_gardener::capability::{Bit, CapabilityRow, FlavorSelection};
+use cpcap_ops::match_::MappedResult;
+
+use crate::Document;
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::comparison::list_row_names;
+use crate::views::match_::printer::{MatchStatus, write_line};
+use crate::wrap::{display_width, pad_to_width};
 
 const INDENT: usize = 4;
 

@@ -2,16 +2,17 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::messages::{join_with_and, numbered_name};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::{
+use cpcap_analysis::messages::{join_with_and, numbered_name};
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::matching::{
     CapabilityComparison, ComparedValues, FlavorSide, IndexedImageVersion, Matcher, ValuesOrigin,
     count_occurrence,
 };
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::printer::MatchStatus;
-use crate::output::wrap::display_width;
-use crate::output::{
+
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::printer::MatchStatus;
+use crate::wrap::display_width;
+use crate::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, StyledText, TableCell, TextStyle,
 };
 

@@ -1,10 +1,11 @@
 //! Explains individual combinations, for `resolve --explain` and the detail panel of HTML tables.
 
-use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::printer::MatchStatus;
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
-use crate::output::{Document, StyledText};
+use cpcap_gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
+use cpcap_ops::match_::MappedResult;
+
+use crate::views::match_::printer::MatchStatus;
+use crate::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
+use crate::{Document, StyledText};
 
 /// Disables wrapping and abbreviation.
 const UNABRIDGED: MatchDisplayOptions =

@@ -1,17 +1,16 @@
 //! The editor hover for one flavor of an image version.
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::flavors::NEVER_PREFERRED;
-use crate::base::grouping::group_by_key;
-use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::printer::{
-    MatchStatus, machine_name, version_name, write_status_line,
-};
-use crate::output::{Document, StyledText, TextStyle};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::flavors::NEVER_PREFERRED;
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::printer::{MatchStatus, machine_name, version_name, write_status_line};
+use crate::{Document, StyledText, TextStyle};
 
 /// Lists the machine types that select a flavor, and those that prefer a different one.
-pub(crate) fn render_flavor(
+pub fn render_flavor(
     map: &FlavorMap<'_, '_>,
     version: usize,
     flavor: usize,

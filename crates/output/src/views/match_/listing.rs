@@ -1,17 +1,19 @@
 //! Lists everything compatible with a machine type or an image, with a one-line reason for each
 //! exclusion.
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::kubelets::NO_KUBERNETES;
-use crate::analysis::messages::{capitalize, group_by_key, image_version, pluralize};
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
-use crate::output::views::match_::versions::{self, VersionList, default_index};
-use crate::output::views::match_::{MatchDisplayOptions, artifacts, messages, pairs, regions};
-use crate::output::{Document, StyledText, TextStyle};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::kubelets::NO_KUBERNETES;
+use cpcap_analysis::messages::{capitalize, image_version, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
+use cpcap_ops::match_::MappedResult;
+
+use crate::views::match_::printer::{MatchStatus, machine_name, write_status_line};
+use crate::views::match_::versions::{self, VersionList, default_index};
+use crate::views::match_::{MatchDisplayOptions, artifacts, messages, pairs, regions};
+use crate::{Document, StyledText, TextStyle};
 
 /// A status, and the reason that the flavor map gives for it.
 type ExplainedStatus = (MatchStatus, Option<String>);

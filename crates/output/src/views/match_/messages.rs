@@ -1,24 +1,23 @@
 //! The messages of `match` output.
 
-use crate::analysis::messages::answers::OTHER_VARIANT;
-use crate::analysis::messages::artifacts::describe_consequence;
-use crate::analysis::messages::kubelets::{
+use cpcap_analysis::messages::answers::OTHER_VARIANT;
+use cpcap_analysis::messages::artifacts::describe_consequence;
+use cpcap_analysis::messages::kubelets::{
     NO_KUBERNETES, describe_restriction, name_restricted_versions,
 };
-use crate::analysis::messages::variants::suggest_migration;
-use crate::analysis::messages::{capitalize, format_document, join_with_and, quoted};
-use crate::base::model::lifecycle::Classification;
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::flavor_map::versions::NoDefaultVersion;
-use crate::gardener::matching::{
+use cpcap_analysis::messages::variants::suggest_migration;
+use cpcap_analysis::messages::{capitalize, format_document, join_with_and, quoted};
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::flavor_map::versions::NoDefaultVersion;
+use cpcap_gardener::matching::{
     CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, ImageAnswer, MachineGroup,
 };
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::artifacts;
-use crate::output::views::match_::printer::{
-    MatchStatus, machine_name, version_name, write_status_line,
-};
-use crate::output::{Document, StyledText, TextStyle};
+use cpcap_ops::match_::MappedResult;
+
+use crate::views::match_::artifacts;
+use crate::views::match_::printer::{MatchStatus, machine_name, version_name, write_status_line};
+use crate::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
 pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
@@ -210,7 +209,7 @@ pub(super) fn describe_nearest(
 }
 
 /// Like [`describe_nearest`], for a version that the image does not have.
-pub(crate) fn describe_replacement(
+pub fn describe_replacement(
     view: &MappedResult<'_>,
     machine: usize,
     image: usize,

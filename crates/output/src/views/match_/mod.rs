@@ -19,30 +19,30 @@ mod versions;
 
 use std::collections::HashSet;
 
-use crate::base::sanitize::escape_line;
-use crate::base::sort::StableSort as _;
-use crate::gardener::matching::{MachineGroup, QueriedSide};
-use crate::ops::match_::MappedResult;
-use crate::output::Document;
-use crate::output::runner_commands::escape_runner_commands;
-use crate::output::views::machine_types::write_machine_types;
-use crate::output::views::unknown::write_unknown;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::matching::{MachineGroup, QueriedSide};
+use cpcap_ops::match_::MappedResult;
 
-pub(crate) use crate::ops::match_::QueryResult as MatchView;
-pub(crate) use artifacts::render_by_machine_type as artifacts;
-pub(crate) use flavors::render_flavor;
-pub(crate) use json::MatchReport;
-pub(crate) use json::{ProfileViews, write_json};
+use crate::Document;
+use crate::runner_commands::escape_runner_commands;
+use crate::views::machine_types::write_machine_types;
+use crate::views::unknown::write_unknown;
 
-pub(crate) use messages::describe_replacement;
+pub use artifacts::render_by_machine_type;
+pub(crate) use cpcap_ops::match_::QueryResult as MatchView;
+pub use flavors::render_flavor;
+pub use json::{MatchReport, ProfileViews, write_json};
+
+pub use messages::describe_replacement;
 pub(crate) use printer::MatchStatus;
-pub(crate) use versions::describe_lifecycle;
+pub use versions::describe_lifecycle;
 
 /// Above this number of machine type and image combinations, a list replaces the full comparison.
 const MAX_DETAILED_PAIRS: usize = 20;
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct MatchDisplayOptions {
+pub struct MatchDisplayOptions {
     /// Width to wrap at, in columns.
     pub width: usize,
     /// List every version and machine type.
@@ -53,7 +53,7 @@ pub(crate) struct MatchDisplayOptions {
 
 /// Renders the result for one profile for a terminal.
 #[must_use]
-pub(crate) fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions) -> Document {
+pub fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
     messages::write_heading(view, &mut out);
     if let Some(bastion) = &view.bastion {
@@ -80,7 +80,7 @@ pub(crate) fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions)
 }
 
 /// The `--quiet` output for one profile.
-pub(crate) struct QuietLines {
+pub struct QuietLines {
     name: String,
     /// Tells the profile from others with its name.
     location: String,
@@ -89,7 +89,7 @@ pub(crate) struct QuietLines {
 }
 
 impl QuietLines {
-    pub(crate) fn new(view: &MappedResult<'_>, names_machine_type: bool) -> Self {
+    pub fn new(view: &MappedResult<'_>, names_machine_type: bool) -> Self {
         let mut lines = String::new();
         match (&view.bastion, view.answers.asked) {
             (Some(bastion), _) => bastion::write_quiet(view, bastion, &mut lines),
@@ -106,7 +106,7 @@ impl QuietLines {
     }
 }
 
-pub(crate) fn render_quiet(profiles: &[QuietLines], names_profile: bool) -> String {
+pub fn render_quiet(profiles: &[QuietLines], names_profile: bool) -> String {
     let mut out = String::new();
     for QuietLines { name, location, lines } in profiles {
         let lead = if !names_profile {

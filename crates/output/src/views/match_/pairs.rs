@@ -1,22 +1,24 @@
 //! The detailed result for a machine type and an image: versions, capability comparison and
 //! selected flavor.
 
-use crate::analysis::messages::answers::{describe_answer, summarize_answer};
-use crate::analysis::messages::kubelets::NO_KUBERNETES;
-use crate::analysis::messages::{capitalize, group_by_key};
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{
+use cpcap_analysis::messages::answers::{describe_answer, summarize_answer};
+use cpcap_analysis::messages::capitalize;
+use cpcap_analysis::messages::kubelets::NO_KUBERNETES;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageAnswer, MachineGroup, PairVerdict, VersionGroup,
 };
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::comparison::{self, ComparisonTable};
-use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
-use crate::output::views::match_::versions::{self, VersionList, default_index};
-use crate::output::views::match_::{
+use cpcap_ops::match_::MappedResult;
+
+use crate::views::match_::comparison::{self, ComparisonTable};
+use crate::views::match_::printer::{MatchStatus, version_name, write_status_line};
+use crate::views::match_::versions::{self, VersionList, default_index};
+use crate::views::match_::{
     MatchDisplayOptions, artifacts, bit_table, messages, regions, selection,
 };
-use crate::output::{Document, StyledText};
+use crate::{Document, StyledText};
 
 pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker pools are rejected";
 

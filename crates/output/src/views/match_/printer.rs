@@ -2,11 +2,12 @@
 
 use std::borrow::Borrow;
 
-use crate::analysis::messages::{numbered_name, truncate_list};
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::Matcher;
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::{Color, Document, StyledText, TextStyle};
+use cpcap_analysis::messages::{numbered_name, truncate_list};
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::Matcher;
+
+use crate::views::match_::MatchDisplayOptions;
+use crate::{Color, Document, StyledText, TextStyle};
 
 /// Longer lists of names are abbreviated.
 const SHOWN_NAMES: usize = 6;

@@ -1,11 +1,12 @@
 //! Describes the availability of machine types and artifacts in the requested regions.
 
-use crate::gardener::matching::QueriedSide;
-use crate::ops::match_::MappedResult;
-use crate::ops::table::MachineTypeDetails;
-use crate::output::Document;
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::printer::{MatchStatus, write_status_line};
+use cpcap_gardener::matching::QueriedSide;
+use cpcap_ops::match_::MappedResult;
+use cpcap_ops::table::MachineTypeDetails;
+
+use crate::Document;
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::printer::{MatchStatus, write_status_line};
 
 /// Describes the requested machine types, or those that are compatible with the requested images.
 /// Empty without `--region`.

@@ -1,14 +1,15 @@
 //! Explains why a flavor is selected, or why none is.
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::flavors::list_flavor_names;
-use crate::analysis::messages::{join_with_and, pluralize};
-use crate::gardener::capability::{EliminationStep, FlavorSelection, SelectionOutcome};
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::matching::{CapabilityComparison, IndexedImageVersion, Matcher, TieBreak};
-use crate::ops::match_::MappedResult;
-use crate::output::Document;
-use crate::output::views::match_::printer::{MatchStatus, write_status_line};
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::flavors::list_flavor_names;
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_gardener::capability::{EliminationStep, FlavorSelection, SelectionOutcome};
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_gardener::matching::{CapabilityComparison, IndexedImageVersion, Matcher, TieBreak};
+use cpcap_ops::match_::MappedResult;
+
+use crate::Document;
+use crate::views::match_::printer::{MatchStatus, write_status_line};
 
 pub(super) const NO_FLAVORS: &str =
     "The version has no flavors, so it is compatible with every machine type.";

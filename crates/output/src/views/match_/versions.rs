@@ -2,17 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::base::sanitize::escape_line;
-use crate::base::sort::StableSort as _;
-use crate::gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::printer::{MatchStatus, version_name};
-use crate::output::wrap::display_width;
-use crate::output::{Document, StyledText};
+use cpcap_base::model::cloudprofile::ExpirableVersion;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
+use cpcap_ops::match_::MappedResult;
+
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::printer::{MatchStatus, version_name};
+use crate::wrap::display_width;
+use crate::{Document, StyledText};
 
 /// Longer runs of versions with the same classification are summarized.
 const SHOWN: usize = 3;
@@ -172,7 +173,7 @@ fn upcoming_changes<'t>(
 }
 
 /// Describes the current classification, its start date and all upcoming changes.
-pub(crate) fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> String {
+pub fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> String {
     let mut text = classification_name(version.classification_at(now));
     let changes = version.transitions();
     if let Some((since, _)) = changes.iter().rev().find(|change| change.0 < now) {

@@ -7,17 +7,16 @@ mod report;
 mod sections;
 mod suggestions;
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::ops::migrate::{
+use cpcap_ops::migrate::{
     ArtifactDifference, MigrationFailure, MigrationPlan, MigrationStep, MigrationVerification,
     ProfileMigration,
 };
+use schemars::JsonSchema;
+use serde::Serialize;
 
 pub(crate) use pools::{PoolsReport, pool_lines, unjudged_line};
-pub(crate) use report::{MigrationReport, ReportOptions};
-pub(crate) use sections::ShownSections;
+pub use report::{MigrationReport, ReportOptions};
+pub use sections::ShownSections;
 pub(crate) use suggestions::SuggestionReport;
 
 /// The version of the JSON format.
@@ -37,7 +36,7 @@ fn describe_omitted(total: usize) -> Option<String> {
 /// The output of `cpcap migrate --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MigrateReport<'a> {
+pub struct MigrateReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
     /// The profiles: CloudProfiles in the order of the files, then NamespacedCloudProfiles.
@@ -51,7 +50,7 @@ pub(crate) struct MigrateReport<'a> {
 
 /// A profile that cannot be migrated.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct RefusedReport<'a> {
+pub struct RefusedReport<'a> {
     /// Its file.
     pub file: &'a str,
     /// The reason.
@@ -61,7 +60,7 @@ pub(crate) struct RefusedReport<'a> {
 /// The migration of one profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Profile<'a> {
+pub struct Profile<'a> {
     /// Its file.
     pub file: &'a str,
     /// The position of its document in the file, from 0.
@@ -100,7 +99,7 @@ pub(crate) struct Profile<'a> {
 /// A migration stage, which is a valid update of the previous one.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct StageReport {
+pub struct StageReport {
     /// Its step: `vocabulary`, `machine-types`, `images`, `provider` or `finish`.
     pub step: &'static str,
     /// The later steps that must be included for it to pass verification.
@@ -109,7 +108,7 @@ pub(crate) struct StageReport {
 
 /// A capability and its values, the preferred one first.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct Capability<'a> {
+pub struct Capability<'a> {
     /// Its name.
     pub name: &'a str,
     /// Its values.
@@ -119,7 +118,7 @@ pub(crate) struct Capability<'a> {
 /// The result of verifying a migration.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ProofReport<'a> {
+pub struct ProofReport<'a> {
     /// Whether verification passed.
     pub holds: bool,
     /// How many combinations of machine type, image version and region were compared.
@@ -143,7 +142,7 @@ pub(crate) struct ProofReport<'a> {
 /// A combination whose image changes.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct DifferenceReport<'a> {
+pub struct DifferenceReport<'a> {
     /// The machine type.
     pub machine_type: &'a str,
     /// The image.
@@ -163,7 +162,6 @@ pub(crate) struct DifferenceReport<'a> {
 
 impl<'a> Profile<'a> {
     /// Builds the report for one profile.
-    #[must_use]
     pub(crate) fn new(file: &'a str, migration: &'a ProfileMigration) -> Self {
         let capability = |(name, values): &'a (String, Vec<String>)| Capability { name, values };
         let changes = &migration.migrated;
@@ -220,10 +218,7 @@ impl<'a> ProofReport<'a> {
 }
 
 /// Builds the JSON report.
-pub(crate) fn json<'a>(
-    plan: &'a MigrationPlan,
-    name: impl Fn(usize) -> &'a str,
-) -> MigrateReport<'a> {
+pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
     let profile = |migration: &'a ProfileMigration| Profile::new(name(migration.input), migration);
     let rejected = |(input, rejection): &(usize, MigrationFailure)| RefusedReport {
         file: name(*input),

@@ -1,16 +1,16 @@
 //! Renders the worker pool comparison of a migration.
 
+use cpcap_analysis::messages::{self, pluralize};
+use cpcap_ops::migrate::{PoolChange, PoolImageResult, PoolVerification};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::MAX_LISTED;
-use crate::analysis::messages::{self, pluralize};
-use crate::ops::migrate::{PoolChange, PoolImageResult, PoolVerification};
 
 /// The worker pools of Shoots before and after a migration.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct PoolsReport<'a> {
+pub struct PoolsReport<'a> {
     /// How many Shoots were compared.
     pub shoots: usize,
     /// How many worker pools they have.
@@ -24,7 +24,7 @@ pub(crate) struct PoolsReport<'a> {
 /// A worker pool whose image changes.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct PoolReport<'a> {
+pub struct PoolReport<'a> {
     /// The file of the Shoot.
     pub file: &'a str,
     /// The position of its document in the file, from 0.
@@ -46,7 +46,7 @@ pub(crate) struct PoolReport<'a> {
 /// The image that a worker pool resolves to.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct GotReport<'a> {
+pub struct GotReport<'a> {
     /// The image.
     pub image: &'a str,
     /// The version of the image.
@@ -99,7 +99,6 @@ impl<'a> GotReport<'a> {
 }
 
 /// Describes the comparison as text.
-#[must_use]
 pub(crate) fn pool_lines(pools: &PoolVerification) -> Vec<String> {
     let mut lines = Vec::new();
     if pools.shoots > 0 {
@@ -134,7 +133,6 @@ pub(crate) fn pool_lines(pools: &PoolVerification) -> Vec<String> {
 }
 
 /// Lists the Shoots that were not verified.
-#[must_use]
 pub(crate) fn unjudged_line(pools: &PoolVerification) -> Option<String> {
     let count = pools.unjudged.len();
     let names = messages::truncate_list(&pools.unjudged, MAX_LISTED, "and ").join(", ");

@@ -1,16 +1,17 @@
 //! Describes what a migration does to one profile.
 
-use super::{MAX_LISTED, describe_omitted, suggestions};
-use crate::analysis::messages::{join_truncated, pluralize, quoted_short_list};
-use crate::base::sanitize::escape_line;
-use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::comparison::PairEffect;
-use crate::gardener::hardware::{Authority, ImageEvidence};
-use crate::ops::migrate::{
+use cpcap_analysis::messages::{join_truncated, pluralize, quoted_short_list};
+use cpcap_base::sanitize::escape_line;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::flavor_map::comparison::PairEffect;
+use cpcap_gardener::hardware::{Authority, ImageEvidence};
+use cpcap_ops::migrate::{
     ArtifactDifference, CapabilityProgress, DifferenceCause, MigrationStep, MigrationVerification,
     PairSummary, ProfileMigration, ProfileProgress, ValueReason,
 };
-use crate::output::findings::format_counts;
+
+use super::{MAX_LISTED, describe_omitted, suggestions};
+use crate::findings::format_counts;
 
 /// How many machine types or versions a reason names without `--expand`.
 const MAX_NAMED: usize = 3;

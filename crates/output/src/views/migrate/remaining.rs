@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use super::MAX_NAMES;
-use super::profile::ProfileDetails;
-use crate::analysis::messages::answers::describe_conflict;
-use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
-use crate::gardener::flavor_map::HardwareConflict;
-use crate::gardener::flavor_map::comparison::PairEffect;
-use crate::gardener::hardware::{BOOT_PROPERTIES, Property};
-use crate::ops::migrate::{
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_analysis::messages::{join_truncated, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::flavor_map::HardwareConflict;
+use cpcap_gardener::flavor_map::comparison::PairEffect;
+use cpcap_gardener::hardware::{BOOT_PROPERTIES, Property};
+use cpcap_ops::migrate::{
     PairGroup, PairSummary, ProfileMigration, ProfileProgress, Remark, VariantSwitch,
 };
+
+use super::MAX_NAMES;
+use super::profile::ProfileDetails;
 
 /// Lists every loss, with all of its machine types.
 pub(super) fn describe_losses(pairs: &PairSummary) -> Vec<String> {

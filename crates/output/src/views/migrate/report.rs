@@ -1,5 +1,10 @@
 //! The text report of `cpcap migrate`: one verdict, then the details.
 
+use cpcap_analysis::messages::{capitalize, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::flavor_map::comparison::PairEffect;
+use cpcap_ops::migrate::{MigrationPlan, PairSummary, ProfileMigration, ProfileProgress};
+
 use super::profile::{ProfileDetails, describe_difference};
 use super::remaining::{
     describe_variant_switches, summarize_losses, summarize_types_without_image,
@@ -7,15 +12,12 @@ use super::remaining::{
 };
 use super::sections::{ProfileSections, ShownSections};
 use super::{pool_lines, unjudged_line};
-use crate::analysis::messages::{capitalize, group_by_key, pluralize};
-use crate::gardener::flavor_map::comparison::PairEffect;
-use crate::ops::migrate::{MigrationPlan, PairSummary, ProfileMigration, ProfileProgress};
-use crate::output::views::diff::ReportStatus;
-use crate::output::views::edit_review::{EditReview, ReviewDetail, WriteObstacle};
-use crate::output::{Color, Document, StyledText, TextStyle};
+use crate::views::diff::ReportStatus;
+use crate::views::edit_review::{EditReview, ReviewDetail, WriteObstacle};
+use crate::{Color, Document, StyledText, TextStyle};
 
 /// The result of verifying a migration, which the review of its edits completes.
-pub(crate) struct MigrationReport {
+pub struct MigrationReport {
     /// The profiles that change, or else all of them.
     subject: String,
     has_changes: bool,
@@ -41,7 +43,7 @@ pub(crate) struct MigrationReport {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct ReportOptions<'a> {
+pub struct ReportOptions<'a> {
     pub landscape: Option<&'a str>,
     pub is_input_complete: bool,
     /// Whether to describe only problems.
@@ -53,7 +55,7 @@ pub(crate) struct ReportOptions<'a> {
 
 impl MigrationReport {
     /// `progress` is parallel to the profiles, and `file` returns the name of an input.
-    pub(crate) fn new<'a>(
+    pub fn new<'a>(
         plan: &MigrationPlan,
         progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
@@ -148,7 +150,7 @@ impl MigrationReport {
     }
 
     /// Records that the migration is not written. `fails` is false for a preview.
-    pub(crate) fn refuse(&mut self, obstacle: WriteObstacle, fails: bool) {
+    pub fn refuse(&mut self, obstacle: WriteObstacle, fails: bool) {
         self.is_forced = false;
         self.refusal = Some(if fails {
             (Color::Red, obstacle.describe(&format!("✗ Failed: the migration of {}", self.subject)))
@@ -158,7 +160,7 @@ impl MigrationReport {
     }
 
     /// Renders the report. There is no `review` if nothing is edited.
-    pub(crate) fn render(self, review: Option<EditReview>, hints: &[String]) -> Document {
+    pub fn render(self, review: Option<EditReview>, hints: &[String]) -> Document {
         let mut out = Document::default();
         let review = review.filter(|review| review.is_notable() || review.is_unsafe);
         let needs_server_side = review.as_ref().is_some_and(|review| review.needs_server_side);

@@ -2,11 +2,12 @@
 
 use std::collections::HashMap;
 
+use cpcap_ops::migrate::ProfileMigration;
+
 use super::profile::{ProfileDetails, describe_profile};
 use super::remaining::{
     describe_losses, describe_remark, describe_types_without_image, describe_unfinished,
 };
-use crate::ops::migrate::ProfileMigration;
 
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct ProfileSections {
@@ -50,7 +51,7 @@ impl ProfileSections {
 
 /// The sections that the reports have shown so far, each with its landscape.
 #[derive(Default)]
-pub(crate) struct ShownSections(HashMap<ProfileSections, String>);
+pub struct ShownSections(HashMap<ProfileSections, String>);
 
 impl ShownSections {
     /// Returns the earlier landscape that has shown the same sections, or else records them.

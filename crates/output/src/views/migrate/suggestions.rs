@@ -1,19 +1,19 @@
 //! Renders suggested capabilities.
 
+use cpcap_analysis::messages;
+use cpcap_base::limit::Limit;
+use cpcap_ops::migrate::{CapabilitySuggestion, VersionMerge};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::MAX_NAMES;
-use crate::analysis::messages;
-use crate::base::limit::Limit;
-use crate::ops::migrate::{CapabilitySuggestion, VersionMerge};
 
 const MAX_USERS: usize = 3;
 
 /// A capability that could replace a naming convention.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct SuggestionReport<'a> {
+pub struct SuggestionReport<'a> {
     /// Its name.
     pub name: &'a str,
     /// Its values, the preferred one first.
@@ -31,7 +31,7 @@ pub(crate) struct SuggestionReport<'a> {
 /// Machine types with a value.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MachineTypesReport<'a> {
+pub struct MachineTypesReport<'a> {
     /// The value.
     pub value: &'a str,
     /// Their names.
@@ -41,7 +41,7 @@ pub(crate) struct MachineTypesReport<'a> {
 /// Versions that become flavors of one version.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct UnitedReport<'a> {
+pub struct UnitedReport<'a> {
     /// The image.
     pub image: &'a str,
     /// The resulting version.
@@ -56,7 +56,7 @@ pub(crate) struct UnitedReport<'a> {
 /// A version that becomes a flavor.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MemberReport<'a> {
+pub struct MemberReport<'a> {
     /// The version.
     pub version: &'a str,
     /// The value that its flavors get.

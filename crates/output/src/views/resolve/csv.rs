@@ -1,9 +1,10 @@
 //! The CSV format of `resolve`: one RFC 4180 record per worker pool.
 
-use crate::analysis::messages::artifacts::flavor_cell;
-use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue};
-use crate::output::csv::write_record;
-use crate::output::views::resolve::messages;
+use cpcap_analysis::messages::artifacts::flavor_cell;
+use cpcap_ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue};
+
+use crate::csv::write_record;
+use crate::views::resolve::messages;
 
 const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_rule,machine_type,architecture,architecture_rule,image,\
                        image_rule,version,version_rule,classification,flavor,artifact,admitted,reasons,\
@@ -11,7 +12,7 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
 
 /// Renders resolved Shoots as CSV.
 #[must_use]
-pub(crate) fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
+pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
     for shoot in shoots {
         let shoot_values: Vec<String> =

@@ -1,17 +1,18 @@
 //! `resolve --explain`: shows for each worker pool what `match` shows for its machine type and image.
 
-use crate::analysis::Snapshot;
-use crate::analysis::merged::visit_merged;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{Matcher, QueriedSide, ResolvedQuery};
-use crate::ops::match_::{MappedResult, MatchQuery, QueryResult};
-use crate::ops::resolve::{ResolvedPool, ResolvedShoot};
-use crate::output::views::match_::explanations;
-use crate::output::{Document, StyledText, TextStyle};
+use cpcap_analysis::Snapshot;
+use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_gardener::capability::WorkerRequirements;
+use cpcap_gardener::matching::{Matcher, QueriedSide, ResolvedQuery};
+use cpcap_ops::match_::{MappedResult, MatchQuery, QueryResult};
+use cpcap_ops::resolve::{ResolvedPool, ResolvedShoot};
+
+use crate::views::match_::explanations;
+use crate::{Document, StyledText, TextStyle};
 
 /// Explains the flavor and the provider image of each pool, in one document per Shoot.
-pub(crate) fn explain_shoots(
+pub fn explain_shoots(
     shoots: &[ResolvedShoot<'_>],
     snapshot: &Snapshot<'_>,
     width: usize,

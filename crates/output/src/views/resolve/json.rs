@@ -1,20 +1,19 @@
 //! The versioned JSON format of `resolve`.
 
+use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::lifecycle::CurrentClassification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::yaml::AnnotationStep;
+use cpcap_gardener::capability::SelectionOutcome;
+use cpcap_gardener::shoot::{DefaultSource, DefaultedField};
+use cpcap_ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue, ShootRejection};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::artifacts;
-use crate::analysis::messages::codes::codes;
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::base::finding::ErrorType;
-use crate::base::model::lifecycle::CurrentClassification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::yaml::AnnotationStep;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::shoot::{DefaultSource, DefaultedField};
-use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue, ShootRejection};
-use crate::output::views::resolve::messages;
+use crate::views::resolve::messages;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -22,7 +21,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap resolve --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ResolveReport<'a> {
+pub struct ResolveReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The reference time for classifications, in RFC 3339 format.
@@ -31,7 +30,7 @@ pub(crate) struct ResolveReport<'a> {
     shoots: Vec<JsonShoot<'a>>,
     /// The answers that are left out, because they depend on an entry that Gardener rejects.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub(crate) unknown: &'a [UnknownAnswer],
+    pub unknown: &'a [UnknownAnswer],
 }
 
 /// A Shoot.
@@ -161,7 +160,7 @@ struct JsonRejection<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub(crate) fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
+pub fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
     ResolveReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
@@ -169,8 +168,6 @@ pub(crate) fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveRep
         unknown: &[],
     }
 }
-
-codes!(AdmissionResult { Self::Yes => "yes", Self::No => "no", Self::Unknown(_) => "unknown" });
 
 fn non_empty(text: &str) -> Option<&str> {
     Some(text).filter(|text| !text.is_empty())

@@ -1,11 +1,12 @@
 //! The Markdown format of `resolve`: one table per Shoot.
 
-use crate::ops::resolve::ResolvedShoot;
-use crate::output::views::resolve::messages;
-use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
+use cpcap_ops::resolve::ResolvedShoot;
+
+use crate::views::resolve::messages;
+use crate::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
 
 /// Renders resolved Shoots for Markdown. `details` is empty, or has a section for each Shoot.
-pub(crate) fn render_markdown(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) -> Document {
+pub fn render_markdown(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) -> Document {
     let mut details = details.into_iter();
     let mut out = Document::default();
     for shoot in shoots {

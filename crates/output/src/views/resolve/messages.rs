@@ -1,13 +1,14 @@
 //! The messages and table cells that all `resolve` formats share.
 
-use crate::analysis::messages::{self, artifacts};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::gardener::shoot::{DefaultSource, DefaultedValue, PoolSkipReason};
-use crate::ops::resolve::{
+use cpcap_analysis::messages::{self, artifacts};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_gardener::shoot::{DefaultSource, DefaultedValue, PoolSkipReason};
+use cpcap_ops::resolve::{
     AdmissionResult, ResolvedPool, ResolvedShoot, ResolvedValue, ShootRejection, UnknownAdmission,
 };
-use crate::output::views::short_artifact_name;
+
+use crate::views::short_artifact_name;
 
 /// Describes a defaulting rule.
 pub(crate) fn describe_rule(rule: DefaultSource) -> &'static str {
@@ -29,7 +30,7 @@ pub(crate) fn describe_rule(rule: DefaultSource) -> &'static str {
 }
 
 /// Describes a defaulted value. Returns `None` for an explicit one.
-pub(crate) fn describe_default(field: ResolvedValue<'_>) -> Option<String> {
+pub fn describe_default(field: ResolvedValue<'_>) -> Option<String> {
     let clause = describe_rule(field.rule?);
     Some(format!("Defaults to {}: {clause}", field.value))
 }

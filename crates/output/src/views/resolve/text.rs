@@ -1,16 +1,15 @@
 //! The text format of `resolve`.
 
-use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ShootRejection};
-use crate::output::views::resolve::messages;
-use crate::output::{
-    Color, Document, DocumentBlock, Grid, GridRow, Paragraph, StyledText, TextStyle,
-};
+use cpcap_ops::resolve::{AdmissionResult, ResolvedShoot, ShootRejection};
+
+use crate::views::resolve::messages;
+use crate::{Color, Document, DocumentBlock, Grid, GridRow, Paragraph, StyledText, TextStyle};
 
 /// The indentation of pools, and of the details below each pool.
 const INDENT: usize = 2;
 
 /// Renders the results for a terminal. `details` is empty, or has a section for each Shoot.
-pub(crate) fn render_text(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) -> Document {
+pub fn render_text(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) -> Document {
     let mut details = details.into_iter();
     let mut out = Document::default();
     for (index, resolved) in shoots.iter().enumerate() {
@@ -25,7 +24,7 @@ pub(crate) fn render_text(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) 
 }
 
 /// Renders the worker pool at index `index`.
-pub(crate) fn render_pool(resolved: &ResolvedShoot<'_>, index: usize) -> Document {
+pub fn render_pool(resolved: &ResolvedShoot<'_>, index: usize) -> Document {
     let mut out = Document::default();
     write_shoot(resolved, Some(index), &mut out);
     write_legend(std::slice::from_ref(resolved), &mut out);

@@ -2,14 +2,14 @@
 
 use std::mem::discriminant;
 
+use cpcap_analysis::messages::{join_truncated, join_with_and, pluralize};
+use cpcap_base::shell::quote_argument;
+use cpcap_ops::retire::capability::{CapabilityNeed, CapabilityPlan, RetiredCapability};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{SCHEMA_VERSION, write_step};
-use crate::analysis::messages::{join_truncated, join_with_and, pluralize};
-use crate::base::shell::quote_argument;
-use crate::ops::retire::capability::{CapabilityNeed, CapabilityPlan, RetiredCapability};
-use crate::output::{Document, ListMarker};
+use crate::{Document, ListMarker};
 
 /// A sentence names about this many entries.
 const NAMED: usize = 5;
@@ -19,7 +19,7 @@ const MAX_STEPS: usize = 8;
 /// The output of `cpcap retire capability --format json`.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct CapabilityReport<'a> {
+pub struct CapabilityReport<'a> {
     /// The version of this format.
     schema_version: u32,
     #[serde(flatten)]
@@ -29,13 +29,13 @@ pub(crate) struct CapabilityReport<'a> {
 }
 
 impl<'a> CapabilityReport<'a> {
-    pub(crate) fn new(retired: RetiredCapability<'a>, profiles: &'a [CapabilityPlan]) -> Self {
+    pub fn new(retired: RetiredCapability<'a>, profiles: &'a [CapabilityPlan]) -> Self {
         Self { schema_version: SCHEMA_VERSION, retired, profiles }
     }
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct CapabilityView<'v> {
+pub struct CapabilityView<'v> {
     pub retired: RetiredCapability<'v>,
     pub plan: &'v CapabilityPlan,
     /// Whether to print lists in full.
@@ -43,7 +43,7 @@ pub(crate) struct CapabilityView<'v> {
 }
 
 impl CapabilityView<'_> {
-    pub(crate) fn document(self) -> Document {
+    pub fn document(self) -> Document {
         let mut out = Document::default();
         let is_needed = !self.plan.needs.is_empty();
         let state = if is_needed { "is still needed" } else { "can be removed now" };
@@ -69,7 +69,7 @@ impl CapabilityView<'_> {
     }
 
     /// Describes each need, with what resolves it.
-    pub(crate) fn list_needs(self) -> Vec<String> {
+    pub fn list_needs(self) -> Vec<String> {
         let mut steps = Vec::new();
         for needs in self.plan.needs.chunk_by(|a, b| discriminant(a) == discriminant(b)) {
             let shown = if self.expand { needs.len() } else { needs.len().min(MAX_STEPS) };
@@ -86,7 +86,7 @@ impl CapabilityView<'_> {
         steps
     }
 
-    pub(crate) fn describe_edit(self) -> String {
+    pub fn describe_edit(self) -> String {
         format!("removed {} from {}", self.retired.title(), self.plan.profile)
     }
 

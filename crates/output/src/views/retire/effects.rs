@@ -1,15 +1,16 @@
 //! Describes the next edit and its effect on other Shoots.
 
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::entry_title;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::FileId;
+use cpcap_ops::retire::{Retirement, RetirementState};
+
 use super::{MAX_NAMES, RetireReport, list_names};
-use crate::analysis::messages;
-use crate::analysis::uses::entry_title;
-use crate::base::model::time::Time;
-use crate::base::source::FileId;
-use crate::ops::retire::{Retirement, RetirementState};
 
 impl RetireReport<'_> {
     /// Describes the next edit in the past tense, for `--write`.
-    pub(crate) fn describe_edit(&self, retirement: &Retirement<'_>, file: FileId) -> String {
+    pub fn describe_edit(&self, retirement: &Retirement<'_>, file: FileId) -> String {
         let title = entry_title(retirement.entry);
         let profile = messages::describe_object(retirement.profile);
         match (self.state, self.date) {
@@ -46,7 +47,7 @@ impl RetireReport<'_> {
     }
 
     /// Warns about failing maintenance that is not due to the next edit, or that the policy accepts.
-    pub(crate) fn failing_maintenance_warning(&self) -> Option<String> {
+    pub fn failing_maintenance_warning(&self) -> Option<String> {
         let mut names = self.failing_users();
         names.retain(|name| !self.failing_shoots.contains(name));
         (!names.is_empty()).then(|| {
@@ -57,7 +58,7 @@ impl RetireReport<'_> {
     }
 
     /// Explains the exit code for a version that has no upgrade path, and no users in the input.
-    pub(crate) fn unknown_users_warning(&self, plan: &Retirement<'_>) -> Option<String> {
+    pub fn unknown_users_warning(&self, plan: &Retirement<'_>) -> Option<String> {
         self.fails_for_unknown_shoots(plan).then(|| {
             format!(
                 "warning: in {}, {} has no upgrade path for some Shoots. No Shoot in the input uses it, \
@@ -67,7 +68,7 @@ impl RetireReport<'_> {
     }
 
     /// States the evidence for removing a version that Shoot owners may still rely on.
-    pub(crate) fn unannounced_removal_warning(&self) -> Option<String> {
+    pub fn unannounced_removal_warning(&self) -> Option<String> {
         let evidence = match self.profile_shoots {
             0 => "no Shoot in the input uses this profile".to_owned(),
             1 => "the profile's only Shoot in the input does not use it".to_owned(),
@@ -87,7 +88,7 @@ impl RetireReport<'_> {
         })
     }
 
-    pub(crate) fn upgrade_path_warning(&self) -> Option<String> {
+    pub fn upgrade_path_warning(&self) -> Option<String> {
         (!self.lost_upgrade_paths.is_empty()
             && self.removal.is_some()
             && self.removal_blocker().is_none())

@@ -2,13 +2,15 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_analysis::uses::EntryKind;
+use cpcap_base::grouping::group_by_key;
+use cpcap_ops::retire::Retirement;
+
 use super::shoots::{ShootListing, ShootRow, write_shoots};
 use super::steps::StepSubject;
 use super::{RetireReport, write_step};
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::analysis::uses::EntryKind;
-use crate::ops::retire::Retirement;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker};
 
 /// What is needed to print a plan, alone or in a group.
 struct PlanOutline {
@@ -31,14 +33,14 @@ enum GroupKey {
 }
 
 /// The plans of one landscape.
-pub(crate) struct PlanGroups {
+pub struct PlanGroups {
     listing: ShootListing,
     expand: bool,
     plans: Vec<(GroupKey, PlanOutline)>,
 }
 
 impl PlanGroups {
-    pub(crate) fn new(lists_shoots: bool, expand: bool) -> Self {
+    pub fn new(lists_shoots: bool, expand: bool) -> Self {
         let listing = if !lists_shoots {
             ShootListing::Omitted
         } else if expand {
@@ -49,7 +51,7 @@ impl PlanGroups {
         Self { listing, expand, plans: Vec::new() }
     }
 
-    pub(crate) fn add(&mut self, plan: &Retirement<'_>, report: &RetireReport<'_>) {
+    pub fn add(&mut self, plan: &Retirement<'_>, report: &RetireReport<'_>) {
         let key = if self.expand || !plan.is_editable {
             GroupKey::Separate(self.plans.len())
         } else {
@@ -75,7 +77,7 @@ impl PlanGroups {
     }
 
     /// Renders one document per group.
-    pub(crate) fn into_documents(self) -> Vec<Document> {
+    pub fn into_documents(self) -> Vec<Document> {
         let mut documents = Vec::new();
         for (key, plans) in group_by_key(self.plans) {
             match key {

@@ -1,6 +1,6 @@
 //! Renders the plan of `cpcap retire`.
 
-pub(crate) mod capability;
+pub mod capability;
 mod effects;
 mod groups;
 mod notifications;
@@ -8,29 +8,29 @@ mod shoots;
 mod steps;
 mod unbootable;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::fleet::describe_partial_fleet;
+use cpcap_analysis::messages::{self, capitalize, join_truncated, pluralize};
+use cpcap_analysis::uses::{self, EntryKey, EntryKind, required_fields};
+use cpcap_base::codes;
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::source::{Place, Sources};
+use cpcap_compare::verdict::Assessment;
+use cpcap_ops::maintain::{DocumentLocation, MissingUpgradePath, ShootForecast};
+use cpcap_ops::retire::{Retirement, RetirementState, ShootOutlook, UserForecast};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::analysis::messages::codes::codes;
-use crate::analysis::messages::{self, capitalize, join_truncated, pluralize};
-use crate::analysis::uses::{self, EntryKey, EntryKind, required_fields};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::source::{Place, Sources};
-use crate::compare::verdict::Assessment;
-use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ShootForecast};
-use crate::ops::retire::{Retirement, RetirementState, ShootOutlook, UserForecast};
-use crate::output::views::diff::DiffReport;
-use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
+use crate::views::diff::DiffReport;
+use crate::{Document, DocumentBlock, ListMarker, Paragraph};
 
-pub(crate) use groups::PlanGroups;
-pub(crate) use notifications::Notifications;
+pub use groups::PlanGroups;
+pub use notifications::Notifications;
 pub(crate) use shoots::ShootListing;
 use steps::StepSubject;
-pub(crate) use unbootable::describe_unbootable_targets;
+pub use unbootable::describe_unbootable_targets;
 
 /// The version of the JSON format.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -41,18 +41,11 @@ const MAX_UNREADABLE_FIELDS: usize = 3;
 /// The remedy for a missing upgrade path.
 const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
 
-codes!(RetirementState {
-    Self::Announce => "announce",
-    Self::Wait(_) => "wait",
-    Self::InUse => "inUse",
-    Self::Removable => "removable",
-});
-
 /// The output of `cpcap retire --format json`. With `--all-profiles` or a version prefix, it is an
 /// array of these.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct RetireReport<'a> {
+pub struct RetireReport<'a> {
     /// The version of this format.
     pub schema_version: u32,
     /// The kind of entry.
@@ -153,7 +146,7 @@ pub(crate) struct RetireReport<'a> {
 
 /// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RetirementAction {
+pub enum RetirementAction {
     /// Deprecate the entry.
     Announce,
     /// Wait for the expiration date.
@@ -177,7 +170,7 @@ codes!(RetirementAction {
 /// A step of the plan.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonStep")]
-pub(crate) struct RetirementStep {
+pub struct RetirementStep {
     /// `announce`: deprecate the entry. `wait`: wait for its expiration. `move`: update the Shoots.
     /// `children`: remove it from NamespacedCloudProfiles. `remove`: remove it from the
     /// CloudProfile.
@@ -194,7 +187,7 @@ pub(crate) struct RetirementStep {
 /// An object in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonObject")]
-pub(crate) struct EditedObjectJson<'a> {
+pub struct EditedObjectJson<'a> {
     /// Its kind.
     pub kind: &'static str,
     /// Its namespace.
@@ -218,7 +211,7 @@ impl<'a> EditedObjectJson<'a> {
 /// An edit of the profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonEdit")]
-pub(crate) struct RetirementEditJson<'a> {
+pub struct RetirementEditJson<'a> {
     /// Whether the file can be edited without side effects.
     pub possible: bool,
     /// Whether the edit is possible and the API server would accept it.
@@ -249,7 +242,7 @@ impl RetirementEditJson<'_> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonUser")]
-pub(crate) struct RetirementShootJson<'a> {
+pub struct RetirementShootJson<'a> {
     /// Whether the control plane uses it.
     pub control_plane: bool,
     /// The worker pools that use it.
@@ -259,7 +252,7 @@ pub(crate) struct RetirementShootJson<'a> {
 }
 
 impl<'a> RetireReport<'a> {
-    pub(crate) fn new(
+    pub fn new(
         plan: &'a Retirement<'a>,
         forecasts: Vec<UserForecast<'a>>,
         assessment: Option<&'a Assessment<'a>>,
@@ -326,7 +319,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// The number of Shoots that certainly use the entry.
-    pub(crate) fn user_count(&self) -> usize {
+    pub fn user_count(&self) -> usize {
         self.shoots.len() + self.unjudged.len()
     }
 
@@ -388,7 +381,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Lists the users, and the possible users, that the plan cannot show.
-    pub(crate) fn describe_unlisted_users(&self, plan: &Retirement<'_>) -> Vec<String> {
+    pub fn describe_unlisted_users(&self, plan: &Retirement<'_>) -> Vec<String> {
         let mut lines = Vec::new();
         for shoot in &plan.unjudged {
             let shoot = describe_unquoted(shoot);
@@ -418,7 +411,7 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Lists what could not be determined from the input.
-    pub(crate) fn caveats(&self, plan: &Retirement<'_>) -> Vec<String> {
+    pub fn caveats(&self, plan: &Retirement<'_>) -> Vec<String> {
         let mut lines = self.describe_unlisted_users(plan);
         if plan.errors > 0 && plan.remaining == 0 {
             let errors = pluralize(plan.errors, "error");

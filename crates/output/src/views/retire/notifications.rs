@@ -1,12 +1,13 @@
 //! Lists the Shoots that retirements affect, by project and with their owners.
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::projects::{Ownership, Projects};
+use cpcap_ops::retire::Retirement;
+
 use super::RetireReport;
 use super::shoots::{ShootRow, UpdateWindow};
-use crate::analysis::messages::pluralize;
-use crate::analysis::projects::{Ownership, Projects};
-use crate::ops::retire::Retirement;
-use crate::output::csv::write_record;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::csv::write_record;
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// One use of a retired entry.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -23,15 +24,10 @@ struct Notification {
 
 /// The affected Shoots of all plans of one run.
 #[derive(Default)]
-pub(crate) struct Notifications(Vec<Notification>);
+pub struct Notifications(Vec<Notification>);
 
 impl Notifications {
-    pub(crate) fn add(
-        &mut self,
-        plan: &Retirement<'_>,
-        report: &RetireReport<'_>,
-        projects: &Projects,
-    ) {
+    pub fn add(&mut self, plan: &Retirement<'_>, report: &RetireReport<'_>, projects: &Projects) {
         let simulated = report.shoot_objects.iter().zip(&report.shoots);
         let simulated = simulated.map(|(shoot, json)| (*shoot, report.shoot_row(json)));
         let unknown = plan.unjudged.iter().chain(&plan.dangling);
@@ -51,7 +47,7 @@ impl Notifications {
     }
 
     /// Renders one section per project.
-    pub(crate) fn document(&self) -> Document {
+    pub fn document(&self) -> Document {
         let mut out = Document::default();
         let groups = self.0.chunk_by(|left, right| left.project == right.project);
         for (index, group) in groups.enumerate() {
@@ -77,7 +73,7 @@ impl Notifications {
         out
     }
 
-    pub(crate) fn csv(&self) -> String {
+    pub fn csv(&self) -> String {
         let mut out =
             "project,owner,created_by,namespace,shoot,profile,entry,pools,date,target,update\n"
                 .to_owned();

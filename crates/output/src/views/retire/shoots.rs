@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_analysis::messages;
+use cpcap_analysis::uses::{CONTROL_PLANE, EntryKey, EntryKind};
+use cpcap_base::model::time::Time;
+use cpcap_ops::retire::ShootOutlook;
+
 use super::{RetireReport, RetirementShootJson};
-use crate::analysis::messages;
-use crate::analysis::uses::{CONTROL_PLANE, EntryKey, EntryKind};
-use crate::base::model::time::Time;
-use crate::ops::retire::ShootOutlook;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// Longer lists of Shoots are grouped.
 const MAX_ROWS: usize = 8;

@@ -1,11 +1,13 @@
 //! Describes the remaining steps of a retirement.
 
+use cpcap_analysis::messages::{self, pluralize};
+use cpcap_analysis::uses::{self, EntryKind};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::model::time::Time;
+use cpcap_ops::retire::{Retirement, RetirementState, ShootOutlook};
+
 use super::{ADD_VERSION, RetireReport, RetirementAction, RetirementStep, list_names};
-use crate::analysis::messages::{self, pluralize};
-use crate::analysis::uses::{self, EntryKind};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::model::time::Time;
-use crate::ops::retire::{Retirement, RetirementState, ShootOutlook};
+use crate::views::maintain::describe_missing_scope;
 
 /// How the steps refer to the entry and its profile.
 pub(super) struct StepSubject {
@@ -172,7 +174,7 @@ impl RetireReport<'_> {
                 .map(|missing| {
                     format!(
                         "maintenance fails for {} because {}",
-                        missing.describe_scope(false),
+                        describe_missing_scope(missing, false),
                         missing.reason
                     )
                 })
@@ -246,7 +248,7 @@ impl RetireReport<'_> {
     }
 
     /// Names the affected Shoots for a run that prints no plan.
-    pub(crate) fn describe_users(&self, plan: &Retirement<'_>) -> Option<String> {
+    pub fn describe_users(&self, plan: &Retirement<'_>) -> Option<String> {
         let names: Vec<_> =
             self.shoots.iter().map(|user| user.maintenance.qualified_name()).collect();
         if names.is_empty() {
@@ -260,7 +262,7 @@ impl RetireReport<'_> {
     }
 
     /// Explains why there is nothing to edit.
-    pub(crate) fn explain_no_edit(&self, plan: &Retirement<'_>) -> String {
+    pub fn explain_no_edit(&self, plan: &Retirement<'_>) -> String {
         match (self.state, plan.notice_end()) {
             (RetirementState::InUse, _) if self.user_count() > 0 => {
                 let verb = if self.user_count() == 1 { "uses" } else { "use" };

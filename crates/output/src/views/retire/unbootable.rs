@@ -2,18 +2,19 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::messages::answers::describe_conflict;
-use crate::analysis::messages::{group_by_key, join_with_and, truncate_list};
-use crate::base::config::risk::RiskKind;
-use crate::base::model::object::qualified_name;
-use crate::compare::verdict::{Assessment, ItemContent};
-use crate::ops::retire::UserForecast;
+use cpcap_analysis::messages::answers::describe_conflict;
+use cpcap_analysis::messages::{join_with_and, truncate_list};
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::object::qualified_name;
+use cpcap_compare::verdict::{Assessment, ItemContent};
+use cpcap_ops::retire::UserForecast;
 
 const MAX_SHOOTS: usize = 3;
 
 /// Leaves out the Shoots that the edit has this risk for. The edit is not the cause if maintenance
 /// would update the Shoot anyway, so no risk reports the others.
-pub(crate) fn describe_unbootable_targets(
+pub fn describe_unbootable_targets(
     users: &[UserForecast<'_>],
     assessment: Option<&Assessment<'_>>,
 ) -> Vec<String> {

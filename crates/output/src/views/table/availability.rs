@@ -1,12 +1,13 @@
 //! The parts of `table --availability` that are lists rather than a matrix.
 
-use crate::analysis::messages::pluralize;
-use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind, TableRow};
-use crate::output::views::machine_types::write_machine_types;
-use crate::output::views::table::kubernetes_versions::write_kubernetes_versions;
-use crate::output::views::table::names::{column_group, column_names};
-use crate::output::views::table::notation::TableNotation;
-use crate::output::{DefinitionEntry, Document};
+use cpcap_analysis::messages::pluralize;
+use cpcap_ops::table::{CellValue, ProfileTable, TableColumn, TableKind, TableRow};
+
+use crate::views::machine_types::write_machine_types;
+use crate::views::table::kubernetes_versions::write_kubernetes_versions;
+use crate::views::table::names::{column_group, column_names};
+use crate::views::table::notation::TableNotation;
+use crate::{DefinitionEntry, Document};
 
 /// A wider matrix is printed as a list.
 const MAX_COLUMNS: usize = 6;

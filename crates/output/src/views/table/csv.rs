@@ -3,18 +3,19 @@
 use std::collections::HashMap;
 use std::io::{self, BufWriter, Write};
 
-use crate::ops::table::{
+use cpcap_ops::table::{
     ArtifactAvailability, CellValue, ProfileTable, RegionalArtifact, TableColumn, TableKind,
     TableRow,
 };
-use crate::output::csv::{self, format_bool};
-use crate::output::views::table::json::convert_compatibility;
+
+use crate::csv::{self, format_bool};
+use crate::views::table::json::convert_compatibility;
 
 /// Writes a header and one record per cell. The tables must have been built with `expand`.
 ///
 /// # Errors
 /// Returns the writer's error.
-pub(crate) fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
+pub fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
     // Buffering avoids a dynamic call for each part of a record.
     let mut out = BufWriter::with_capacity(1 << 16, out);
     let Some(first) = tables.first() else {

@@ -1,12 +1,13 @@
 //! The headings of a table's columns, and the footnotes that spell them out.
 
-use crate::analysis::messages::{pluralize, truncate_list};
-use crate::base::grouping::group_by_key;
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::ops::table::{ProfileTable, TableColumn, TableKind, VersionHeading};
-use crate::output::DefinitionEntry;
-use crate::output::views::table::names::{column_group, column_names, lists_all};
-use crate::output::views::table::notation::TableNotation;
+use cpcap_analysis::messages::{pluralize, truncate_list};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_ops::table::{ProfileTable, TableColumn, TableKind, VersionHeading};
+
+use crate::DefinitionEntry;
+use crate::views::table::names::{column_group, column_names, lists_all};
+use crate::views::table::notation::TableNotation;
 
 /// The lines of a column's heading, without the image or region that spans several columns.
 #[derive(Default)]

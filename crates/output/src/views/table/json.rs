@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::base::model::time::Time;
-use crate::gardener::flavor_map::kubelets::KubeletRestriction;
-use crate::ops::table::{
+use cpcap_analysis::profile_errors::UnknownAnswer;
+use cpcap_base::model::time::Time;
+use cpcap_gardener::flavor_map::kubelets::KubeletRestriction;
+use cpcap_ops::table::{
     ArtifactAvailability, CellValue, FlavorText, KubernetesVersionDetails, MachineTypeDetails,
     ProfileTable, RegionRowDetails, RegionalArtifact, TableColumn, TableKind, TableRow,
 };
+use schemars::JsonSchema;
+use serde::Serialize;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -19,7 +18,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap table --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Tables<'a> {
+pub struct Tables<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The reference time for classifications, in RFC 3339 format.
@@ -286,7 +285,7 @@ struct DefaultVersion<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub(crate) fn json<'a>(tables: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
+pub fn json<'a>(tables: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
     Tables {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),

@@ -1,9 +1,11 @@
 //! The list of Kubernetes versions that `table --availability` prints.
 
-use crate::analysis::messages::{format_date, group_by_key};
-use crate::base::sanitize::escape_name;
-use crate::ops::table::KubernetesVersionDetails;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use cpcap_analysis::messages::format_date;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::sanitize::escape_name;
+use cpcap_ops::table::KubernetesVersionDetails;
+
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// Writes one row for the versions that share a classification and an expiration date.
 pub(super) fn write_kubernetes_versions(

@@ -3,20 +3,22 @@
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
-use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::kubelets::{describe_restriction, name_restricted_versions};
-use crate::analysis::messages::{group_by_key, join_truncated, numbered_name};
-use crate::base::limit::Limit;
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::gardener::flavor_map::{Answer, Mismatch};
-use crate::gardener::matching::{Incompatibility, count_occurrence};
-use crate::ops::table::{
+use cpcap_analysis::messages::answers::describe_answer;
+use cpcap_analysis::messages::kubelets::{describe_restriction, name_restricted_versions};
+use cpcap_analysis::messages::{join_truncated, numbered_name};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::limit::Limit;
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_gardener::flavor_map::{Answer, Mismatch};
+use cpcap_gardener::matching::{Incompatibility, count_occurrence};
+use cpcap_ops::table::{
     CellLabel, CellValue, ProfileTable, RegionalException, TableKind, TableRow, VersionHeading,
 };
-use crate::output::DefinitionEntry;
-use crate::output::views::table::headings::{list_footnotes, list_heading_legend};
-use crate::output::views::table::names::{column_group, column_names};
-use crate::output::views::table::notation::{DOUBTFUL, INVALID, TableNotation, is_other_flavor};
+
+use crate::DefinitionEntry;
+use crate::views::table::headings::{list_footnotes, list_heading_legend};
+use crate::views::table::names::{column_group, column_names};
+use crate::views::table::notation::{DOUBTFUL, INVALID, TableNotation, is_other_flavor};
 
 /// With more names than this, a row cannot show them all.
 const LARGE_ROW: usize = 40;

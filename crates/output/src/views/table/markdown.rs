@@ -1,15 +1,16 @@
 //! The Markdown format of `table`: one table per profile, with no width limit.
 
-use crate::ops::table::{ProfileTable, TableColumn, TableKind};
-use crate::output::views::table::availability;
-use crate::output::views::table::headings::ColumnHeading;
-use crate::output::views::table::labels::TableTexts;
-use crate::output::views::table::names::column_group;
-use crate::output::views::table::notation::TableNotation;
-use crate::output::views::unknown::write_unknown;
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
+use cpcap_ops::table::{ProfileTable, TableColumn, TableKind};
 
-pub(crate) fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
+use crate::views::table::availability;
+use crate::views::table::headings::ColumnHeading;
+use crate::views::table::labels::TableTexts;
+use crate::views::table::names::column_group;
+use crate::views::table::notation::TableNotation;
+use crate::views::unknown::write_unknown;
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
+
+pub fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
     let mut out = Document::default();
     tables.iter().for_each(|table| write_table(table, ascii, &mut out));
     out

@@ -1,4 +1,4 @@
-//! Renders the tables that [`crate::ops::table`] builds as text, Markdown, CSV and JSON.
+//! Renders the tables that [`cpcap_ops::table`] builds as text, Markdown, CSV and JSON.
 
 mod availability;
 mod csv;
@@ -11,18 +11,18 @@ mod names;
 mod notation;
 mod text;
 
-pub(crate) use csv::write as write_csv;
+pub use csv::write as write_csv;
 pub(crate) use headings::ColumnHeading;
-pub(crate) use json::{Tables, json};
+pub use json::{Tables, json};
 pub(crate) use labels::TableTexts;
-pub(crate) use markdown::render_markdown as markdown;
+pub use markdown::render_markdown as markdown;
 pub(crate) use names::{column_group, column_names};
 pub(crate) use notation::{CellTone, TableNotation, cell_tone_at};
-pub(crate) use text::render_text as text;
+pub use text::render_text as text;
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TableDisplayOptions {
+pub struct TableDisplayOptions {
     /// The terminal width in columns.
     pub width: usize,
     /// Use ASCII symbols. Names from manifests are unchanged.

@@ -1,8 +1,8 @@
 //! Display names for the versions, zones and regions of a column.
 
-use crate::analysis::messages::numbered_name;
-use crate::base::sanitize::escape_name;
-use crate::ops::table::TableColumn;
+use cpcap_analysis::messages::numbered_name;
+use cpcap_base::sanitize::escape_name;
+use cpcap_ops::table::TableColumn;
 
 /// The maximum number of zones listed in a heading.
 const ZONES: usize = 4;

@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::analysis::messages::machine_types::MAX_UNABBREVIATED;
-use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::{escape_line, escape_name};
-use crate::gardener::flavor_map::Answer;
-use crate::ops::table::{
+use cpcap_analysis::messages::machine_types::MAX_UNABBREVIATED;
+use cpcap_analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::sanitize::{escape_line, escape_name};
+use cpcap_gardener::flavor_map::Answer;
+use cpcap_ops::table::{
     ArtifactAvailability, CellDetails, CellLabel, CellValue, ProfileTable, RowHardware,
     TableColumn, TableKind, TableRow,
 };
-use crate::output::DefinitionEntry;
-use crate::output::views::table::names::{column_names, lists_all};
+
+use crate::DefinitionEntry;
+use crate::views::table::names::{column_names, lists_all};
 
 /// The number of names shown in an abbreviated row label.
 const NAMES: usize = 3;

@@ -3,19 +3,18 @@
 
 use std::ops::Range;
 
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name;
-use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
-use crate::output::views::table::headings::ColumnHeading;
-use crate::output::views::table::labels::{Density, TableTexts};
-use crate::output::views::table::names::column_group;
-use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone_at};
-use crate::output::views::table::{TableDisplayOptions, availability};
-use crate::output::views::unknown::write_unknown;
-use crate::output::wrap::{LongWordPolicy, display_width};
-use crate::output::{
-    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
-};
+use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
+use cpcap_base::sanitize::escape_name;
+use cpcap_ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
+
+use crate::views::table::headings::ColumnHeading;
+use crate::views::table::labels::{Density, TableTexts};
+use crate::views::table::names::column_group;
+use crate::views::table::notation::{CellTone, TableNotation, cell_tone_at};
+use crate::views::table::{TableDisplayOptions, availability};
+use crate::views::unknown::write_unknown;
+use crate::wrap::{LongWordPolicy, display_width};
+use crate::{Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Longer headings and cells wrap between words.
 const HEADING: usize = 16;
@@ -28,7 +27,7 @@ const HEADER_LINES: usize = 6;
 /// Names move below the table only if that saves this many lines.
 const MIN_SAVED_LINES: usize = 3;
 
-pub(crate) fn render_text(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
+pub fn render_text(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
     let mut out = Document::default();
     for (index, table) in tables.iter().enumerate() {
         if index > 0 {
@@ -106,7 +105,7 @@ fn write_matrix(
 }
 
 fn wrap_text(text: &str, limit: usize) -> Vec<String> {
-    crate::output::wrap::wrap_text(text, limit, limit, LongWordPolicy::Split)
+    crate::wrap::wrap_text(text, limit, limit, LongWordPolicy::Split)
 }
 
 /// The widths at which the parts of a table wrap.

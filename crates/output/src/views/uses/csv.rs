@@ -1,14 +1,15 @@
 //! The CSV format of `uses`: one RFC 4180 record per use or unused entry.
 
-use crate::analysis::uses::{EntryUsage, EntryUser, ProfileUses, UsageKind};
-use crate::output::csv::{format_bool, write_record};
-use crate::output::views::uses::{UsesView, messages};
+use cpcap_analysis::uses::{EntryUsage, EntryUser, ProfileUses, UsageKind};
+
+use crate::csv::{format_bool, write_record};
+use crate::views::uses::{UsesView, messages};
 
 const HEADING: &str = "file,kind,namespace,profile,what,image,name,presence,user_kind,user_namespace,user,worker_pool,relation,through_child,written,may_be_used,user_file,flavor,provider_image";
 
 /// Renders usage as CSV.
 #[must_use]
-pub(crate) fn csv(view: UsesView<'_>) -> String {
+pub fn csv(view: UsesView<'_>) -> String {
     let mut out = format!("{HEADING}\n");
     for profile in view.profiles() {
         for entry in view.entries(profile) {

@@ -1,15 +1,15 @@
 //! The versioned JSON format of `uses`.
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::pool_images::ChosenImage;
-use crate::analysis::uses::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::pool_images::ChosenImage;
+use cpcap_analysis::uses::{
     DanglingReference, EntryKind, EntryPresence, EntryUsage, EntryUser, OverrideKind, ProfileShoot,
     ProfileUses, UsageKind,
 };
-use crate::output::views::uses::{UsesView, messages};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::views::uses::{UsesView, messages};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub(crate) const SCHEMA_VERSION: u32 = 1;
@@ -17,7 +17,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap uses --format json`. It covers only the objects in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct UsesReport<'a> {
+pub struct UsesReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The number of objects in the input that could use a profile.
@@ -155,7 +155,7 @@ struct Referred<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub(crate) fn json(view: UsesView<'_>) -> UsesReport<'_> {
+pub fn json(view: UsesView<'_>) -> UsesReport<'_> {
     UsesReport {
         schema_version: SCHEMA_VERSION,
         known: Known { namespaced_cloud_profiles: view.uses.children, shoots: view.uses.shoots },

@@ -1,7 +1,7 @@
 //! The Markdown format of `uses`: one table per profile.
 
-use crate::output::views::uses::{UsesView, messages};
-use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+use crate::views::uses::{UsesView, messages};
+use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 pub(super) fn build_document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();

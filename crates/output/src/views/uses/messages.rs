@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::{
     format_document, join_truncated, join_with_commas, pluralize, truncate_list,
 };
-use crate::analysis::uses::{
+use cpcap_analysis::uses::{
     CONTROL_PLANE, EntryKind, EntryPresence, EntryUsage, EntryUser, ProfileUses, UsageKind,
 };
-use crate::base::limit::Limit;
-use crate::output::views::uses::UsesView;
+use cpcap_base::limit::Limit;
+
+use crate::views::uses::UsesView;
 
 /// Longer lists of names are abbreviated.
 const NAMED: usize = 3;

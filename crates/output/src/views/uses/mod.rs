@@ -6,18 +6,19 @@ mod markdown;
 mod messages;
 mod text;
 
-use crate::analysis::pool_images::{ChosenImage, PoolImages};
-use crate::analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses, UsageIndex, UsageKind};
-use crate::base::grouping::group_by_key;
-use crate::base::source::Sources;
-use crate::output::Document;
-use crate::output::profile_order::{Kinship, order_parents_first};
+use cpcap_analysis::pool_images::{ChosenImage, PoolImages};
+use cpcap_analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses, UsageIndex, UsageKind};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::source::Sources;
 
-pub(crate) use csv::csv;
-pub(crate) use json::{UsesReport, json};
+use crate::Document;
+use crate::profile_order::{Kinship, order_parents_first};
+
+pub use csv::csv;
+pub use json::{UsesReport, json};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum UsageFilter {
+pub enum UsageFilter {
     #[default]
     All,
     Used,
@@ -25,7 +26,7 @@ pub(crate) enum UsageFilter {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct UsesView<'v> {
+pub struct UsesView<'v> {
     pub uses: &'v UsageIndex<'v>,
     pub sources: &'v Sources,
     pub filter: UsageFilter,
@@ -39,16 +40,16 @@ pub(crate) struct UsesView<'v> {
 
 impl<'v> UsesView<'v> {
     /// Renders usage for a terminal.
-    pub(crate) fn text(self) -> Document {
+    pub fn text(self) -> Document {
         text::build_document(self)
     }
 
     /// Describes the usage of one entry in a sentence.
-    pub(crate) fn describe_usage(self, entry: &EntryUsage<'_>) -> String {
+    pub fn describe_usage(self, entry: &EntryUsage<'_>) -> String {
         messages::describe_usage(entry, self)
     }
 
-    pub(crate) fn markdown(self) -> Document {
+    pub fn markdown(self) -> Document {
         markdown::build_document(self)
     }
 

@@ -1,10 +1,11 @@
 //! The text format of `uses`: the used entries of each profile, then a summary of the unused ones.
 
-use crate::analysis::messages::{join_truncated, pluralize};
-use crate::analysis::uses::{EntryKind, EntryPresence, EntryUsage, ProfileUses};
-use crate::base::sort::StableSort as _;
-use crate::output::views::uses::{UsageFilter, UsesView, messages};
-use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
+use cpcap_analysis::messages::{join_truncated, pluralize};
+use cpcap_analysis::uses::{EntryKind, EntryPresence, EntryUsage, ProfileUses};
+use cpcap_base::sort::StableSort as _;
+
+use crate::views::uses::{UsageFilter, UsesView, messages};
+use crate::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
 
 /// Longer lists of unused entries are abbreviated.
 const NAMED: usize = 12;

@@ -11,7 +11,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap verbs --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct VerbsReport<'a> {
+pub struct VerbsReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The NamespacedCloudProfiles, in input order.
@@ -49,7 +49,7 @@ struct JsonVerb {
 
 /// Builds the JSON output.
 #[must_use]
-pub(crate) fn json<'a>(requirements: &'a [RequiredVerbs<'_>]) -> VerbsReport<'a> {
+pub fn json<'a>(requirements: &'a [RequiredVerbs<'_>]) -> VerbsReport<'a> {
     let objects = requirements.iter().map(|required| JsonObject {
         file: required.file,
         document: required.item.document.index,

@@ -5,16 +5,16 @@ mod json;
 mod rbac;
 mod text;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::gardener::merge::Verb;
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_gardener::merge::Verb;
 
-pub(crate) use json::{VerbsReport, json};
-pub(crate) use rbac::{RbacSubject, rbac};
-pub(crate) use text::render_table;
+pub use json::{VerbsReport, json};
+pub use rbac::{RbacSubject, rbac};
+pub use text::render_table;
 
 /// The verbs that are required to apply a NamespacedCloudProfile.
 #[derive(Debug)]
-pub(crate) struct RequiredVerbs<'a> {
+pub struct RequiredVerbs<'a> {
     pub item: &'a DecodedObject<'a>,
     pub file: &'a str,
     /// Whether it is updated, not created.

@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
+use cpcap_base::model::object::GROUP;
+use cpcap_base::yaml;
 use serde_json::{Value as Json, json};
 
 use super::{RequiredVerbs, spelling_note};
-use crate::base::model::object::GROUP;
-use crate::base::yaml;
 
 const RBAC: &str = "rbac.authorization.k8s.io";
 /// The placeholder for an unnamed subject.
 const PLACEHOLDER: &str = "REPLACE-ME";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum RbacSubject {
+pub enum RbacSubject {
     User(String),
     Group(String),
     ServiceAccount { namespace: String, name: String },
@@ -36,7 +36,7 @@ impl RbacSubject {
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub(crate) fn rbac(
+pub fn rbac(
     requirements: &[RequiredVerbs<'_>],
     name: &str,
     subjects: &[&RbacSubject],

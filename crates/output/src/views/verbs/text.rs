@@ -2,14 +2,13 @@
 
 use std::collections::HashMap;
 
-use super::{RequiredVerbs, spelling_note};
-use crate::analysis::messages;
-use crate::base::model::object::qualified_name;
-use crate::output::{
-    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
-};
+use cpcap_analysis::messages;
+use cpcap_base::model::object::qualified_name;
 
-pub(crate) fn render_table(objects: &[RequiredVerbs<'_>]) -> Document {
+use super::{RequiredVerbs, spelling_note};
+use crate::{Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
+
+pub fn render_table(objects: &[RequiredVerbs<'_>]) -> Document {
     let mut document = Document::default();
     if objects.is_empty() {
         return document;

@@ -1,6 +1,6 @@
 //! The configuration types of the alicloud extension.
 
-pub(crate) const NAME: &str = "alicloud";
+pub const NAME: &str = "alicloud";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

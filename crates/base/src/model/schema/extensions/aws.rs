@@ -1,6 +1,6 @@
 //! The configuration types of the aws extension.
 
-pub(crate) const NAME: &str = "aws";
+pub const NAME: &str = "aws";
 
 api_types! {
     CAPACITY_RESERVATION = "v1alpha1.CapacityReservation" {

@@ -1,6 +1,6 @@
 //! The configuration types of the azure extension.
 
-pub(crate) const NAME: &str = "azure";
+pub const NAME: &str = "azure";
 
 api_types! {
     CAPACITY_RESERVATION = "v1alpha1.CapacityReservation" {

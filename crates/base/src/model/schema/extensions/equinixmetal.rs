@@ -1,6 +1,6 @@
 //! The configuration types of the equinixmetal extension.
 
-pub(crate) const NAME: &str = "equinixmetal";
+pub const NAME: &str = "equinixmetal";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

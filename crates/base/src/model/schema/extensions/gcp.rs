@@ -1,6 +1,6 @@
 //! The configuration types of the gcp extension.
 
-pub(crate) const NAME: &str = "gcp";
+pub const NAME: &str = "gcp";
 
 api_types! {
     BOOT_VOLUME = "v1alpha1.BootVolume" {

@@ -1,6 +1,6 @@
 //! The configuration types of the ionos extension.
 
-pub(crate) const NAME: &str = "ionos";
+pub const NAME: &str = "ionos";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

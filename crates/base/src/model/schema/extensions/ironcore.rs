@@ -1,6 +1,6 @@
 //! The configuration types of the ironcore extension.
 
-pub(crate) const NAME: &str = "ironcore";
+pub const NAME: &str = "ironcore";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

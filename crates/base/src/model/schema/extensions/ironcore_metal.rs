@@ -1,6 +1,6 @@
 //! The configuration types of the ironcore-metal extension.
 
-pub(crate) const NAME: &str = "ironcore-metal";
+pub const NAME: &str = "ironcore-metal";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

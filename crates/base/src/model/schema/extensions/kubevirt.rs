@@ -1,6 +1,6 @@
 //! The configuration types of the kubevirt extension.
 
-pub(crate) const NAME: &str = "kubevirt";
+pub const NAME: &str = "kubevirt";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

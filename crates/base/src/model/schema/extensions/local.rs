@@ -1,6 +1,6 @@
 //! The configuration types of the local extension.
 
-pub(crate) const NAME: &str = "local";
+pub const NAME: &str = "local";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

@@ -1,6 +1,6 @@
 //! The configuration types of the metal extension.
 
-pub(crate) const NAME: &str = "metal";
+pub const NAME: &str = "metal";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

@@ -1,27 +1,27 @@
 //! The configuration types of provider, network and add-on extensions.
 
 pub(crate) mod acl;
-pub(crate) mod alicloud;
-pub(crate) mod aws;
-pub(crate) mod azure;
+pub mod alicloud;
+pub mod aws;
+pub mod azure;
 pub(crate) mod calico;
 pub(crate) mod cilium;
-pub(crate) mod equinixmetal;
-pub(crate) mod gcp;
-pub(crate) mod ionos;
-pub(crate) mod ironcore;
-pub(crate) mod ironcore_metal;
-pub(crate) mod kubevirt;
-pub(crate) mod local;
-pub(crate) mod metal;
-pub(crate) mod openstack;
+pub mod equinixmetal;
+pub mod gcp;
+pub mod ionos;
+pub mod ironcore;
+pub mod ironcore_metal;
+pub mod kubevirt;
+pub mod local;
+pub mod metal;
+pub mod openstack;
 pub(crate) mod registry_cache;
 pub(crate) mod registry_mirror;
 pub(crate) mod shoot_cert_service;
-pub(crate) mod shoot_dns_service;
+pub mod shoot_dns_service;
 pub(crate) mod shoot_networking_filter;
-pub(crate) mod stackit;
-pub(crate) mod vsphere;
+pub mod stackit;
+pub mod vsphere;
 
 use super::Type;
 use super::definition::DocumentedType;
@@ -71,18 +71,18 @@ fn find(extension: &str) -> Option<&'static ExtensionSchema> {
 }
 
 /// Returns the type of a kind such as `WorkerConfig`.
-pub(crate) fn find_kind(extension: &str, kind: &str) -> Option<&'static Type> {
+pub fn find_kind(extension: &str, kind: &str) -> Option<&'static Type> {
     find(extension)?.types.iter().map(|documented| documented.api_type).find(|api_type| {
         api_type.name.strip_suffix(kind).is_some_and(|package| package.ends_with('.'))
     })
 }
 
-pub(crate) fn known_version(extension: &str) -> Option<&'static str> {
+pub fn known_version(extension: &str) -> Option<&'static str> {
     find(extension)?.version
 }
 
 /// Names an extension with the version that cpcap knows.
-pub(crate) fn describe_version(extension: &str) -> String {
+pub fn describe_version(extension: &str) -> String {
     match known_version(extension) {
         Some(version) => format!("version {version} of the {extension} extension"),
         None => format!("cpcap's snapshot of the {extension} extension"),

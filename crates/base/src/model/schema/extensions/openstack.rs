@@ -1,6 +1,6 @@
 //! The configuration types of the openstack extension.
 
-pub(crate) const NAME: &str = "openstack";
+pub const NAME: &str = "openstack";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

@@ -1,6 +1,6 @@
 //! The configuration types of the shoot-dns-service extension.
 
-pub(crate) const PROVIDER_TYPES: &[&str] = &[
+pub const PROVIDER_TYPES: &[&str] = &[
     "alicloud-dns",
     "aws-route53",
     "azure-dns",

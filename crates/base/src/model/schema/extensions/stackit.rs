@@ -1,6 +1,6 @@
 //! The configuration types of the stackit extension.
 
-pub(crate) const NAME: &str = "stackit";
+pub const NAME: &str = "stackit";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

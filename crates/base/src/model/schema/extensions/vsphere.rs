@@ -1,6 +1,6 @@
 //! The configuration types of the vsphere extension.
 
-pub(crate) const NAME: &str = "vsphere";
+pub const NAME: &str = "vsphere";
 
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {

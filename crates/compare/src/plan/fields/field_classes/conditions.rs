@@ -2,12 +2,12 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::revisions::Revisions;
 use serde_json::Value;
 
 use super::Values;
-use crate::base::model::duration::Duration;
-use crate::base::model::quantity::Quantity;
-use crate::base::revisions::Revisions;
 
 const MAX_WITHHELD_PERCENT: f64 = 20.0;
 

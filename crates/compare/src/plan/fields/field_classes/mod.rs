@@ -15,10 +15,10 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-use crate::base::model::edit_path::EditPath;
-use crate::base::revisions::Revisions;
-use crate::compare::plan::FieldEdit;
+use crate::plan::FieldEdit;
 use conditions::Condition;
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::revisions::Revisions;
 
 /// The old and the new value of a field. `None` if it is not set.
 type Values<'v> = Revisions<Option<&'v Value>>;
@@ -61,7 +61,7 @@ pub(crate) fn is_routine(edit: &FieldEdit) -> bool {
 
 impl FieldEdit {
     /// Returns what a reviewer has to verify before Gardener accepts this edit to a Shoot.
-    pub(crate) fn find_prerequisite(&self) -> Option<&'static str> {
+    pub fn find_prerequisite(&self) -> Option<&'static str> {
         self.values.new.as_ref()?;
         let row = table::PREREQUISITES.iter().find(|(section, _)| self.path.is_within(section));
         row.map(|(_, prerequisite)| *prerequisite)

@@ -1,5 +1,6 @@
+use cpcap_base::model::schema::{Shape, root};
+
 use super::{CLASSES, FieldClass, find_class};
-use crate::base::model::schema::{Shape, root};
 
 fn collect_leaves(path: String, shape: Shape, leaves: &mut Vec<(String, Shape)>) {
     match shape {

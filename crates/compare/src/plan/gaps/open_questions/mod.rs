@@ -4,15 +4,16 @@ mod unnamed_versions;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId};
-use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::references::refers_to_profile;
-use crate::analysis::uses::UsageIndex;
-use crate::base::source::Place;
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removed_objects};
-use crate::compare::plan::pairs::removals::Removal;
-use crate::compare::plan::pairs::selection::FileSelection;
-use crate::compare::plan::results::question::{OpenQuestion, OpenReason};
+use cpcap_analysis::landscape::pairing::{AmbiguousGroup, ObjectId};
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
+use cpcap_analysis::resolution::references::refers_to_profile;
+use cpcap_analysis::uses::UsageIndex;
+use cpcap_base::source::Place;
+
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair, removed_objects};
+use crate::plan::pairs::removals::Removal;
+use crate::plan::pairs::selection::FileSelection;
+use crate::plan::results::question::{OpenQuestion, OpenReason};
 
 /// Returns a question for each ambiguous group that includes a selected file.
 pub(crate) fn find_unpaired_objects(

@@ -2,21 +2,22 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::uses::in_use::{self, RemovedVersions};
-use crate::analysis::uses::maintenance_targets::{
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::landscape::pairing::ObjectId;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::uses::in_use::{self, RemovedVersions};
+use cpcap_analysis::uses::maintenance_targets::{
     MaintenanceTarget, find_maintenance_targets, may_have_been_maintained,
 };
-use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::shoot::Shoot;
-use crate::base::model::version::Version;
-use crate::base::revisions::Revisions;
-use crate::base::source::{Place, Span};
-use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::{ChangeState, OpenQuestion, OpenReason};
+use cpcap_analysis::uses::version_prefixes::ResolvedPrefixes;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::shoot::Shoot;
+use cpcap_base::model::version::Version;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{Place, Span};
+
+use crate::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::plan::{ChangeState, OpenQuestion, OpenReason};
 
 /// Returns separate questions for the Kubernetes versions and the image versions of each profile.
 pub(super) fn find_unnamed_versions<'a>(

@@ -1,20 +1,21 @@
 //! Moves the locations of a comparison to the source lines that the change edits.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::source_map::{Reach, SourceMap};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{Place, Sources};
+
 use super::Comparison;
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::source_map::{Reach, SourceMap};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{Place, Sources};
-use crate::compare::impact::{ChangeValue, Impact, ImpactKind, ShootRisk};
-use crate::compare::plan::results::changed::UncertainRisks;
-use crate::compare::plan::{ChangedObject, NodePlan, OpenQuestion};
+use crate::impact::{ChangeValue, Impact, ImpactKind, ShootRisk};
+use crate::plan::results::changed::UncertainRisks;
+use crate::plan::{ChangedObject, NodePlan, OpenQuestion};
 
 const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
 const CLASSIFICATION_FIELDS: &[&str] = &["classification", "lifecycle", "startTime"];
 
 impl Comparison<'_> {
     /// Traces every location.
-    pub(in crate::compare::plan) fn locate_in_sources(&mut self, sources: &Sources) {
+    pub(in crate::plan) fn locate_in_sources(&mut self, sources: &Sources) {
         let map = SourceMap::new(sources);
         let mut removals = Vec::new();
         for object in &mut self.objects {

@@ -2,11 +2,12 @@
 
 mod locations;
 
-use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::apply::Decisions;
-use crate::base::finding::Finding;
-use crate::compare::plan::results::diagnostics::Diagnostics;
-use crate::compare::plan::{ChangedObject, NeighborHazard, NodePlan, OpenQuestion};
+use cpcap_analysis::landscape::shoot_counts::ShootCounts;
+use cpcap_apply::Decisions;
+use cpcap_base::finding::Finding;
+
+use crate::plan::results::diagnostics::Diagnostics;
+use crate::plan::{ChangedObject, NeighborHazard, NodePlan, OpenQuestion};
 
 /// The result of comparing two revisions.
 #[derive(Debug)]
@@ -22,13 +23,13 @@ pub struct Comparison<'a> {
     pub unreadable: Vec<Finding>,
     /// Other reasons why the verdict is uncertain.
     pub open: Vec<OpenQuestion>,
-    pub(crate) diagnostics: Diagnostics,
-    pub(crate) decisions: Decisions,
+    pub diagnostics: Diagnostics,
+    pub decisions: Decisions,
     /// The Shoots of the new revision.
-    pub(crate) coverage: ShootCounts,
-    pub(crate) nodes: NodePlan<'a>,
+    pub coverage: ShootCounts,
+    pub nodes: NodePlan<'a>,
     /// Only `check` compares the objects of other kinds.
-    pub(crate) neighbor_hazards: Vec<NeighborHazard>,
+    pub neighbor_hazards: Vec<NeighborHazard>,
 }
 
 impl Comparison<'_> {

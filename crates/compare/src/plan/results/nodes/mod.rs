@@ -4,20 +4,22 @@ mod risks;
 mod steps;
 mod totals;
 
-use crate::analysis::landscape::DecodedObject;
-use crate::base::revisions::Revisions;
-use crate::base::source::Place;
-use crate::base::source::units::UnitId;
-use crate::compare::impact::AffectedPool;
-use crate::gardener::nodes::{DeletionObstacle, Hibernation, PoolChange, PoolRemoval};
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::Place;
+use cpcap_base::source::units::UnitId;
+use cpcap_gardener::nodes::{DeletionObstacle, Hibernation, PoolChange, PoolRemoval};
 
-pub(crate) use risks::{NodeRisk, PlannedRemoval};
-pub(crate) use steps::{NodeStep, count_shoots};
-pub(crate) use totals::{NodeTotals, RemovedPoolName};
+use crate::impact::AffectedPool;
+
+pub use risks::NodeRisk;
+pub(crate) use risks::PlannedRemoval;
+pub use steps::{NodeStep, count_shoots};
+pub use totals::{NodeTotals, RemovedPoolName};
 
 /// The effects of a change on the nodes. Shoots that the API server rejects have none.
 #[derive(Debug, Default)]
-pub(crate) struct NodePlan<'a> {
+pub struct NodePlan<'a> {
     pub shoots: Vec<ShootPlan<'a>>,
     /// The positions of each deleted Shoot and of the new one that takes its place.
     pub renamed_shoots: Vec<Revisions<usize>>,
@@ -26,7 +28,7 @@ pub(crate) struct NodePlan<'a> {
 
 /// A Shoot that still has a manifest, but that its former unit can delete.
 #[derive(Debug)]
-pub(crate) struct EndangeredShoot<'a> {
+pub struct EndangeredShoot<'a> {
     pub item: &'a DecodedObject<'a>,
     /// The deployer's object.
     pub place: Place,
@@ -35,7 +37,7 @@ pub(crate) struct EndangeredShoot<'a> {
 }
 
 #[derive(Debug)]
-pub(crate) struct ShootPlan<'a> {
+pub struct ShootPlan<'a> {
     /// The new manifest, or the old one if the Shoot is deleted.
     pub item: &'a DecodedObject<'a>,
     /// The stored Shoot, if it is deleted.
@@ -57,20 +59,20 @@ pub(crate) struct ShootPlan<'a> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct PlannedPool<'a> {
+pub struct PlannedPool<'a> {
     pub shoot: &'a ShootPlan<'a>,
     pub change: &'a PoolChange,
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct PlannedHibernation<'a> {
+pub struct PlannedHibernation<'a> {
     pub shoot: &'a ShootPlan<'a>,
     pub change: &'a Hibernation,
 }
 
 /// An image version that maintenance has replaced, and that the manifest restores.
 #[derive(Debug)]
-pub(crate) struct ImageRollback {
+pub struct ImageRollback {
     pub pool: String,
     pub image: String,
     pub running: String,
@@ -79,7 +81,7 @@ pub(crate) struct ImageRollback {
 
 /// What becomes of a Shoot whose manifest is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum DeletionOutcome {
+pub enum DeletionOutcome {
     Confirmed,
     /// It stays until someone confirms the deletion, which may have happened already.
     Unconfirmed,
@@ -89,7 +91,7 @@ pub(crate) enum DeletionOutcome {
 
 /// What happens to a Shoot as a whole.
 #[derive(Debug)]
-pub(crate) enum ShootEvent {
+pub enum ShootEvent {
     Created,
     Deleted(DeletionOutcome),
     Updated {
@@ -102,11 +104,11 @@ pub(crate) enum ShootEvent {
 
 impl<'a> ShootPlan<'a> {
     /// Refers to the whole Shoot, in the way that the risks of a profile change do.
-    pub(crate) fn affected(&self) -> AffectedPool<'a> {
+    pub fn affected(&self) -> AffectedPool<'a> {
         AffectedPool::whole(self.deleted_export.unwrap_or(self.item))
     }
 
-    pub(crate) fn provider(&self) -> &str {
+    pub fn provider(&self) -> &str {
         let provider = self.item.cursor().field("spec").field("provider");
         *provider.field("type").string()
     }

@@ -1,14 +1,15 @@
 //! The effects on nodes and Shoots that the policy decides on.
 
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::grouping::group_by_key;
+use cpcap_gardener::nodes::{DeletionObstacle, PoolRemoval};
+
 use super::{EndangeredShoot, ImageRollback, PlannedHibernation, PlannedPool, ShootPlan};
-use crate::analysis::messages::group_by_key;
-use crate::base::config::risk::RiskKind;
-use crate::compare::impact::AffectedPool;
-use crate::gardener::nodes::{DeletionObstacle, PoolRemoval};
+use crate::impact::AffectedPool;
 
 /// An effect that the manifests do not ask for, or that needs approval.
 #[derive(Debug)]
-pub(crate) enum NodeRisk<'a> {
+pub enum NodeRisk<'a> {
     RenamedShoot {
         deleted: &'a ShootPlan<'a>,
         created: &'a ShootPlan<'a>,
@@ -32,7 +33,7 @@ pub(crate) enum NodeRisk<'a> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct PlannedRemoval<'a> {
+pub struct PlannedRemoval<'a> {
     pub shoot: &'a ShootPlan<'a>,
     pub removal: &'a PoolRemoval,
 }
@@ -44,7 +45,7 @@ impl<'a> PlannedRemoval<'a> {
 }
 
 impl<'a> NodeRisk<'a> {
-    pub(crate) fn kind(&self) -> RiskKind {
+    pub fn kind(&self) -> RiskKind {
         match self {
             Self::RenamedShoot { .. } | Self::Handover(_) => RiskKind::ShootRenamed,
             Self::RenamedPool { .. } => RiskKind::PoolRenamed,

@@ -2,22 +2,23 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::revisions::Revisions;
+use cpcap_gardener::nodes::{CauseKind, NodeAction, NodeTiming};
+
 use super::{
     DeletionOutcome, NodePlan, NodeRisk, NodeTotals, PlannedHibernation, PlannedPool, ShootEvent,
     ShootPlan,
 };
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::group_by_key;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::AffectedPool;
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeTiming};
+use crate::impact::AffectedPool;
 
 /// From this number of Shoots on, the same edit in each of them is one step.
 const FLEET_SIZE: usize = 4;
 
 /// One entry of the plan.
 #[derive(Debug)]
-pub(crate) enum NodeStep<'a> {
+pub enum NodeStep<'a> {
     /// The action of a pool, or the restart of its kubelet.
     Action(PlannedPool<'a>),
     /// The same action in several Shoots, caused by the same edit in each.
@@ -61,7 +62,7 @@ impl<'a> PlannedPool<'a> {
             && after.maximum >= before.maximum
     }
 
-    pub(crate) fn affected_pool(self) -> AffectedPool<'a> {
+    pub fn affected_pool(self) -> AffectedPool<'a> {
         AffectedPool { pool: &self.change.name, ..AffectedPool::whole(self.shoot.item) }
     }
 }
@@ -73,7 +74,7 @@ impl<'a> ShootPlan<'a> {
 }
 
 impl<'a> NodePlan<'a> {
-    pub(crate) fn pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
+    pub fn pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
         self.shoots.iter().flat_map(ShootPlan::planned_pools)
     }
 
@@ -214,7 +215,7 @@ impl<'a> NodePlan<'a> {
 }
 
 /// Counts the Shoots of `pools`, in which the pools of each Shoot are adjacent.
-pub(crate) fn count_shoots(pools: &[PlannedPool<'_>]) -> usize {
+pub fn count_shoots(pools: &[PlannedPool<'_>]) -> usize {
     let shoots = pools.chunk_by(|a, b| a.shoot.item.object_id() == b.shoot.item.object_id());
     shoots.count()
 }

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_base::model::cron::Recurrence;
+use cpcap_gardener::nodes::{HibernationKind, NodeAction, NodeRange, PoolRemoval, WakeUp};
+
 use super::{NodePlan, PlannedHibernation, PlannedPool, ShootPlan};
-use crate::base::model::cron::Recurrence;
-use crate::gardener::nodes::{HibernationKind, NodeAction, NodeRange, PoolRemoval, WakeUp};
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct NodeTotals {
+pub struct NodeTotals {
     pub replaced: NodeRange,
     pub updated_in_place: NodeRange,
     /// The nodes that shrinking pools lose. Removed pools and hibernations are counted separately.
@@ -24,14 +25,14 @@ pub(crate) struct NodeTotals {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct RemovedPoolName {
+pub struct RemovedPoolName {
     pub shoot: String,
     pub pool: String,
     pub is_scaled_to_zero: bool,
 }
 
 impl RemovedPoolName {
-    pub(crate) fn new(shoot: &ShootPlan<'_>, removal: &PoolRemoval) -> Self {
+    pub fn new(shoot: &ShootPlan<'_>, removal: &PoolRemoval) -> Self {
         Self {
             shoot: shoot.item.object.qualified(),
             pool: removal.name.clone(),
@@ -41,7 +42,7 @@ impl RemovedPoolName {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct ScheduledShoot {
+pub struct ScheduledShoot {
     pub shoot: String,
     pub recurrence: Recurrence,
     /// Whether a schedule wakes it.
@@ -58,11 +59,11 @@ impl NodeTotals {
     }
 
     /// Whether nodes are known to be replaced, updated in place or removed.
-    pub(crate) fn drains(&self) -> bool {
+    pub fn drains(&self) -> bool {
         [self.replaced, self.updated_in_place, self.removed].iter().any(|range| range.maximum > 0)
     }
 
-    pub(crate) fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {
+    pub fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {
         let shoot = planned.shoot.item.object.qualified();
         match planned.change.kind {
             HibernationKind::Now => self.hibernated.push(shoot),
@@ -77,7 +78,7 @@ impl NodeTotals {
         }
     }
 
-    pub(crate) fn merge(&mut self, other: &Self) {
+    pub fn merge(&mut self, other: &Self) {
         self.replaced += other.replaced;
         self.updated_in_place += other.updated_in_place;
         self.removed += other.removed;

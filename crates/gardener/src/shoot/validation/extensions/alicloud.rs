@@ -1,22 +1,21 @@
 //! The Alibaba Cloud webhook. It runs in stages and returns after the first one that finds an error.
 
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid, Required};
+use cpcap_base::release::Behavior;
+
 use super::Extension;
 use super::decoding::Reaction::{Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks};
-use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
-use crate::base::release::Behavior;
-use crate::gardener::cidr::Cidr;
-use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
-use crate::gardener::shoot::validation::table::FieldRequirement::{Format, NotEmpty};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{
-    Conflict, Immutable, Missing, Network,
-};
+use crate::cidr::Cidr;
+use crate::shoot::validation::cidr::{CidrField, DisjointRanges};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
+use crate::shoot::validation::table::FieldRequirement::{Format, NotEmpty};
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Immutable, Missing, Network};
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "alicloud",

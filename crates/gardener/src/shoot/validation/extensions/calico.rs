@@ -1,19 +1,20 @@
 //! The Calico webhook.
 
+use cpcap_base::finding::ErrorType::Invalid;
+
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny};
 use super::decoding::{ConfigDecoder, ConfigSection};
-use crate::base::finding::ErrorType::Invalid;
-use crate::gardener::provider::pattern::pattern_error;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{CANONICAL_CIDR, HOST, StringFormat};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use crate::provider::pattern::pattern_error;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{CANONICAL_CIDR, HOST, StringFormat};
+use crate::shoot::validation::table::FieldRequirement::{
     Amount, Custom, EmptyOr, EmptyOrOneOf, Format, OneOf,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::Above;
-use crate::gardener::shoot::validation::table::{CheckRow, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Unsupported};
+use crate::shoot::validation::table::ValueBounds::Above;
+use crate::shoot::validation::table::{CheckRow, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Unsupported};
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "calico",

@@ -1,16 +1,17 @@
 //! The Cilium webhook.
 
+use cpcap_base::finding::ErrorType::Invalid;
+
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny};
 use super::decoding::{ConfigDecoder, ConfigSection};
-use crate::base::finding::ErrorType::Invalid;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{HOST, StringFormat};
-use crate::gardener::shoot::validation::table::FieldRequirement::{Custom, Format, Number, OneOf};
-use crate::gardener::shoot::validation::table::ValueBounds::{AtLeast, Between};
-use crate::gardener::shoot::validation::table::{CheckRow, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{HOST, StringFormat};
+use crate::shoot::validation::table::FieldRequirement::{Custom, Format, Number, OneOf};
+use crate::shoot::validation::table::ValueBounds::{AtLeast, Between};
+use crate::shoot::validation::table::{CheckRow, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::Conflict;
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "cilium",

@@ -1,17 +1,18 @@
 //! Decodes the configurations that a Shoot holds for its extensions.
 
+use cpcap_base::finding::ErrorType;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::path::Path;
+use cpcap_base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
+use cpcap_base::model::spelling::{list_nearest, near};
+use cpcap_base::yaml::NodeValue;
+
 use super::Extension;
-use crate::base::finding::ErrorType;
-use crate::base::model::path::FieldPath;
-use crate::base::model::path::Path;
-use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::base::model::spelling::{list_nearest, near};
-use crate::base::yaml::NodeValue;
-use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Missing, UndecodableConfig};
-use crate::gardener::shoot::validation::violation::{Remedy, ValidationPhase};
+use crate::field_support::{FieldSupport, UnknownField, join_advice};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::{ShootField, ViolationHandle};
+use crate::shoot::validation::violation::ViolationKind::{Missing, UndecodableConfig};
+use crate::shoot::validation::violation::{Remedy, ValidationPhase};
 
 /// Completes the message for a mistake that only an extension's controller notices.
 pub(super) const RECONCILIATION_FAILS: &str =
@@ -19,7 +20,7 @@ pub(super) const RECONCILIATION_FAILS: &str =
 
 /// A place in a Shoot that holds a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ConfigSection {
+pub enum ConfigSection {
     Infrastructure,
     ControlPlane,
     Worker,
@@ -29,7 +30,7 @@ pub(crate) enum ConfigSection {
 }
 
 impl ConfigSection {
-    pub(crate) fn kind(self) -> &'static str {
+    pub fn kind(self) -> &'static str {
         match self {
             Self::Infrastructure => "InfrastructureConfig",
             Self::ControlPlane => "ControlPlaneConfig",
@@ -40,7 +41,7 @@ impl ConfigSection {
     }
 
     /// The key in `spec.provider`, a worker pool, `spec.networking` or an entry of `spec.extensions`.
-    pub(crate) fn field(self) -> &'static str {
+    pub fn field(self) -> &'static str {
         match self {
             Self::Infrastructure => "infrastructureConfig",
             Self::ControlPlane => "controlPlaneConfig",
@@ -356,7 +357,7 @@ impl Extension {
     }
 
     /// The required value of `kind` or `apiVersion`.
-    pub(crate) fn header_value(&self, section: ConfigSection, name: &str) -> &'static str {
+    pub fn header_value(&self, section: ConfigSection, name: &str) -> &'static str {
         match name {
             "kind" => section.kind(),
             _ => self.api_version,

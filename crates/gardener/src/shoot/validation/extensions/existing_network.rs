@@ -1,8 +1,8 @@
 //! Checks for Shoots in a subnet that their owner created. These rules come from the extensions'
 //! documentation and source, so the types of their errors are unknown.
 
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Immutable, Missing};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Immutable, Missing};
 
 /// Requires the fields at `paths` below `section`, because `trigger` is set.
 pub(super) fn require_with(

@@ -1,15 +1,16 @@
 //! The IronCore and IronCore Metal webhooks. Their released versions crash on every Shoot that
 //! decodes, so landscapes cannot run them unchanged. Only what also fails reconciliation is an error.
 
+use cpcap_base::finding::ErrorType::Invalid;
+use cpcap_base::yaml::NodeValue;
+
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny, Fail, Warn};
 use super::decoding::{ConfigDecoder, ConfigSection, MovedField, ProviderConfigs};
 use super::shared::{self, run_checks};
-use crate::base::finding::ErrorType::Invalid;
-use crate::base::yaml::NodeValue;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::violation::ValidationPhase;
-use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::violation::ValidationPhase;
+use crate::shoot::validation::violation::ViolationKind::Conflict;
 
 const fn build_decoder(section: ConfigSection) -> ConfigDecoder {
     ConfigDecoder::strict(section, Deny).if_unset(Warn).without_header(Warn)

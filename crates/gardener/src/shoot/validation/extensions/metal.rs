@@ -4,19 +4,20 @@
 use std::collections::HashSet;
 use std::net::IpAddr;
 
+use cpcap_base::finding::ErrorType::{Invalid, Required};
+
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny, Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, find_missing_header};
 use super::shared::{self, run_checks};
-use crate::base::finding::ErrorType::{Invalid, Required};
-use crate::gardener::provider::metal::shoots::{self, Partition};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::formats::StringFormat;
-use crate::gardener::shoot::validation::table::FieldRequirement::{NotEmpty, Number};
-use crate::gardener::shoot::validation::table::ValueBounds::Between;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ValidationPhase;
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Immutable};
+use crate::provider::metal::shoots::{self, Partition};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::formats::StringFormat;
+use crate::shoot::validation::table::FieldRequirement::{NotEmpty, Number};
+use crate::shoot::validation::table::ValueBounds::Between;
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ValidationPhase;
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Immutable};
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "metal",

@@ -19,14 +19,14 @@ mod stackit;
 use super::context::ValidationContext;
 use super::field::ShootField;
 use super::violation::ValidationPhase;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::Type;
-use crate::base::model::schema::extensions::find_kind;
-use crate::gardener::field_support::DecodedSection;
+use crate::field_support::DecodedSection;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::Type;
+use cpcap_base::model::schema::extensions::find_kind;
 use decoding::{ConfigDecoder, MovedField};
 
 pub(super) use addons::run_addons;
-pub(crate) use decoding::ConfigSection;
+pub use decoding::ConfigSection;
 
 static EXTENSIONS: &[&Extension] = &[
     &alicloud::EXTENSION,
@@ -43,7 +43,7 @@ static EXTENSIONS: &[&Extension] = &[
 ];
 
 /// What an extension's webhooks do with a Shoot.
-pub(crate) struct Extension {
+pub struct Extension {
     /// The value of `spec.provider.type`, `spec.networking.type` or `spec.extensions[].type`.
     pub name: &'static str,
     pub api_version: &'static str,
@@ -74,11 +74,11 @@ impl Extension {
     };
 
     /// The provider and network extensions.
-    pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
+    pub fn all() -> impl Iterator<Item = &'static Self> {
         EXTENSIONS.iter().copied()
     }
 
-    pub(crate) fn find_provider(name: &str) -> Option<&'static Self> {
+    pub fn find_provider(name: &str) -> Option<&'static Self> {
         Self::all().find(|extension| extension.name == name && !extension.is_network())
     }
 
@@ -87,20 +87,20 @@ impl Extension {
         context.request.provider.and_then(Self::find_provider)
     }
 
-    pub(crate) fn find_network(name: &str) -> Option<&'static Self> {
+    pub fn find_network(name: &str) -> Option<&'static Self> {
         Self::all().find(|extension| extension.name == name && extension.is_network())
     }
 
-    pub(crate) fn is_network(&self) -> bool {
+    pub fn is_network(&self) -> bool {
         self.decoder(ConfigSection::Network).is_some()
     }
 
     /// The configurations that the extension decodes.
-    pub(crate) fn sections(&self) -> impl Iterator<Item = ConfigSection> {
+    pub fn sections(&self) -> impl Iterator<Item = ConfigSection> {
         self.decoders.iter().map(|decoder| decoder.section)
     }
 
-    pub(crate) fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
+    pub fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
         let is_decoded = self.sections().any(|decoded| decoded.kind() == section.kind());
         if is_decoded { find_kind(self.name, section.kind()) } else { None }
     }
@@ -115,12 +115,12 @@ impl Extension {
     }
 
     /// Whether an unknown field in a configuration is an error rather than a warning.
-    pub(crate) fn rejects_unknown_fields(&self, section: ConfigSection) -> bool {
+    pub fn rejects_unknown_fields(&self, section: ConfigSection) -> bool {
         self.decoder(section).is_some_and(|decoder| decoder.unknown_field.is_rejection())
     }
 
     /// Whether a configuration has no header, and may have any field, in any case.
-    pub(crate) fn reads_plain_json(&self, section: ConfigSection) -> bool {
+    pub fn reads_plain_json(&self, section: ConfigSection) -> bool {
         self.decoder(section).is_some_and(|decoder| decoder.is_plain_json)
     }
 

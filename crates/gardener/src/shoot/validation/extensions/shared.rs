@@ -2,20 +2,21 @@
 
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::finding::ErrorType::{NotSupported, TooMany};
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::yaml::NodeValue;
+
 use super::Extension;
 use super::decoding::ProviderConfigs;
-use crate::base::finding::ErrorType::{NotSupported, TooMany};
-use crate::base::model::quantity::Quantity;
-use crate::base::yaml::NodeValue;
-use crate::gardener::shoot::validation::cidr::CidrField;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::features::validate_feature_gates;
-use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
-use crate::gardener::shoot::validation::table::FieldRequirement::{Amount, Custom};
-use crate::gardener::shoot::validation::table::ValueBounds::AtLeast;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ValidationPhase;
-use crate::gardener::shoot::validation::violation::ViolationKind::{
+use crate::shoot::validation::cidr::CidrField;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::features::validate_feature_gates;
+use crate::shoot::validation::field::{ShootField, ViolationHandle};
+use crate::shoot::validation::table::FieldRequirement::{Amount, Custom};
+use crate::shoot::validation::table::ValueBounds::AtLeast;
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ValidationPhase;
+use crate::shoot::validation::violation::ViolationKind::{
     Conflict, Disallowed, Immutable, OutOfRange, TooManyVolumes, UndecodableConfig, UnknownZone,
     ZoneWithoutSubnet,
 };

@@ -1,20 +1,19 @@
 //! The STACKIT webhook. It checks neither the profile nor zones and volumes.
 
+use cpcap_base::finding::ErrorType::Invalid;
+use cpcap_base::model::shape::ShapeProblem;
+
 use super::Extension;
 use super::decoding::Reaction::{Accept, Deny, Warn};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks, worker_range};
-use crate::base::finding::ErrorType::Invalid;
-use crate::base::model::shape::ShapeProblem;
-use crate::gardener::field_support::FieldSupport;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::UUID;
-use crate::gardener::shoot::validation::table::FieldRequirement::{
-    Custom, EmptyOrOneOf, Format, NotEmpty,
-};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, UndecodableConfig};
+use crate::field_support::FieldSupport;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::UUID;
+use crate::shoot::validation::table::FieldRequirement::{Custom, EmptyOrOneOf, Format, NotEmpty};
+use crate::shoot::validation::table::{CheckRow, check_rows, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, UndecodableConfig};
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "stackit",

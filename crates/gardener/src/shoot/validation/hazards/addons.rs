@@ -1,9 +1,9 @@
 //! An addon that the next maintenance window turns off.
 
-use crate::gardener::shoot::validation::cleanup::disallows_nginx;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::general::is_nginx_new;
-use crate::gardener::shoot::validation::violation::ViolationKind::Disallowed;
+use crate::shoot::validation::cleanup::disallows_nginx;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::general::is_nginx_new;
+use crate::shoot::validation::violation::ViolationKind::Disallowed;
 
 pub(super) fn check_nginx_ingress(context: &ValidationContext<'_, '_>) {
     if !disallows_nginx(context.request.deployment) {

@@ -1,13 +1,14 @@
 //! Settings that Gardener passes on to a control plane component, which then rejects them.
 
-use crate::base::release::Behavior;
-use crate::base::yaml::NodeValue;
-use crate::gardener::shoot::validation::components::{MINIMUM_RESOURCES, visit_fractions};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::table::FieldRequirement::Custom;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{OutOfRange, Unsupported};
+use cpcap_base::release::Behavior;
+use cpcap_base::yaml::NodeValue;
+
+use crate::shoot::validation::components::{MINIMUM_RESOURCES, visit_fractions};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::table::FieldRequirement::Custom;
+use crate::shoot::validation::table::{CheckRow, check_rows, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{OutOfRange, Unsupported};
 
 const POD_SECURITY_LEVELS: [&str; 3] = ["privileged", "baseline", "restricted"];
 const POD_SECURITY_DEFAULTS: &[CheckRow] = &[

@@ -14,7 +14,7 @@ use HazardKind::{
 
 /// What goes wrong. Each kind is reported by one lint rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum HazardKind {
+pub enum HazardKind {
     FailingNodes,
     FailingReconciliation,
     DisabledAddon,
@@ -24,13 +24,13 @@ pub(crate) enum HazardKind {
 
 impl HazardKind {
     /// Most harmful first.
-    pub(crate) const ALL: [Self; 5] =
+    pub const ALL: [Self; 5] =
         [FailingNodes, FailingReconciliation, DisabledAddon, UnusableRange, SkippedRotation];
 }
 
 /// A harmful setting. It never affects admission.
 #[derive(Debug)]
-pub(crate) struct Hazard {
+pub struct Hazard {
     pub kind: HazardKind,
     pub warning: Violation,
 }

@@ -1,12 +1,13 @@
 //! Settings with which a machine is not created, or its kubelet does not start.
 
-use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::schema::extensions::{aws, gcp};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::kubelet::{DEFAULT_IMAGE_GC_HIGH, DEFAULT_IMAGE_GC_LOW};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, OutOfRange};
+use cpcap_base::model::cloudprofile::MachineType;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::schema::extensions::{aws, gcp};
+
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::kubelet::{DEFAULT_IMAGE_GC_HIGH, DEFAULT_IMAGE_GC_LOW};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, OutOfRange};
 
 /// The values that the kubelet demands with `protectKernelDefaults`.
 const PROTECTED_SYSCTLS: [(&str, i64); 6] = [

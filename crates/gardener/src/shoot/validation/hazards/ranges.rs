@@ -3,13 +3,13 @@
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-use crate::gardener::cidr::{Cidr, USUAL_POD_RANGE, USUAL_SERVICE_RANGE};
-use crate::gardener::provider::subnets::NetworkLayout;
-use crate::gardener::shoot::admission::minimum_node_count;
-use crate::gardener::shoot::validation::admission::RESERVED_RANGES;
-use crate::gardener::shoot::validation::cidr::CidrField;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::violation::ViolationKind::Network;
+use crate::cidr::{Cidr, USUAL_POD_RANGE, USUAL_SERVICE_RANGE};
+use crate::provider::subnets::NetworkLayout;
+use crate::shoot::admission::minimum_node_count;
+use crate::shoot::validation::admission::RESERVED_RANGES;
+use crate::shoot::validation::cidr::CidrField;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::violation::ViolationKind::Network;
 
 /// The capacity of a /29, the smallest subnet that the cloud providers offer.
 const SMALLEST_SUBNET_CAPACITY: i64 = 6;

@@ -1,11 +1,12 @@
 //! An automatic rotation that maintenance always skips, because the Shoot is hibernated.
 
-use crate::base::model::cron::{CronExpression, WeeklySchedule};
-use crate::base::model::time::SECONDS_PER_DAY;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::parse_maintenance_time;
-use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
+use cpcap_base::model::cron::{CronExpression, WeeklySchedule};
+use cpcap_base::model::time::SECONDS_PER_DAY;
+
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::parse_maintenance_time;
+use crate::shoot::validation::violation::ViolationKind::Conflict;
 
 /// The first days of the sampled weeks. They cover both standard and daylight saving time.
 const SAMPLED_WEEKS: [i64; 4] = [0, 91, 182, 273];

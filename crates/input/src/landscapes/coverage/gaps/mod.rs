@@ -13,29 +13,30 @@ mod packaged_charts;
 pub(crate) mod unlisted_patches;
 pub(crate) mod unlisted_values;
 
-use crate::base::config::file::NAME;
-use crate::base::coverage::{SUBMODULE_DIFFERS, UNLISTED_MANIFEST, UNLISTED_SOURCE, UNREAD_EDIT};
-use crate::base::model::object::ObjectKind;
-use crate::input::inputs;
-use crate::input::landscapes::coverage::gaps::packaged_charts::{
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::{SUBMODULE_DIFFERS, UNLISTED_MANIFEST, UNLISTED_SOURCE, UNREAD_EDIT};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_linter::rules::yaml::unrendered_template::CHART_HELP;
+
+use crate::inputs;
+use crate::landscapes::coverage::gaps::packaged_charts::{
     Packaging, REBUILD_HELP, compare_with_archives, describe_stale_archive, list_unrendered_edits,
     note_stale_dependencies,
 };
-use crate::input::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
-use crate::input::landscapes::coverage::gaps::unlisted_values::find_values_gaps;
-use crate::input::landscapes::coverage::templates::find_template_gaps;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
+use crate::landscapes::coverage::gaps::unlisted_values::find_values_gaps;
+use crate::landscapes::coverage::templates::find_template_gaps;
+use crate::landscapes::files::content::{
     contains_gardener_objects, object_identities, parse_documents, refers_to_gardener_kind,
 };
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
-use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::landscapes::unit_changes::deployer_gaps::suggest_listing;
-use crate::input::landscapes::unit_changes::queries::find_edit;
-use crate::input::repository::{FileTree, is_within};
-use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::landscapes::unit_changes::deployer_gaps::suggest_listing;
+use crate::landscapes::unit_changes::queries::find_edit;
+use crate::repository::{FileTree, is_within};
 
 pub(crate) const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
 const CONFIGURE_HELM: &str = "add the chart and its values files to the `landscapes` setting";

@@ -2,18 +2,18 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_host::paths::is_finder_metadata;
 use serde_json::Value;
 
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::host::paths::is_finder_metadata;
-use crate::input::landscapes::files::content::{contains_gardener_objects, parse_documents};
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::archives::{is_archive, list_members};
-use crate::input::landscapes::rendering::helm::ChartFiles;
-use crate::input::landscapes::rendering::requirements::{CHART_FILE, list_local_dependencies};
-use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
-use crate::input::repository::FileTree;
+use crate::landscapes::files::content::{contains_gardener_objects, parse_documents};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::archives::{is_archive, list_members};
+use crate::landscapes::rendering::helm::ChartFiles;
+use crate::landscapes::rendering::requirements::{CHART_FILE, list_local_dependencies};
+use crate::landscapes::scanning::charts::{Chart, ChartIndex};
+use crate::repository::FileTree;
 
 pub(super) const REBUILD_HELP: &str = "run `helm dependency update`, and commit the new archive";
 

@@ -1,17 +1,17 @@
 //! Recognizes the patches for Gardener objects that no kustomization lists.
 
+use cpcap_base::coverage::UNRENDERED_EDIT;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::schema;
 use serde_json::Value;
 
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::model::object::ObjectKind;
-use crate::base::model::schema;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     is_partial_object, object_identities, parse_documents, string_at,
 };
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{is_manifest_name, split_path};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{is_manifest_name, split_path};
 
 /// The fields below `spec` that other kinds commonly have too.
 const SHARED_FIELDS: &[&str] = &["limits", "resources", "schedulerName", "tolerations", "type"];

@@ -7,20 +7,21 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::UNTRACED_EDIT;
+
 use super::{CONFIGURE_HELM, NOT_RENDERED};
-use crate::base::config::file::NAME;
-use crate::base::coverage::UNTRACED_EDIT;
-use crate::input::landscapes::coverage::templates::add_template_values_gap;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::coverage::templates::add_template_values_gap;
+use crate::landscapes::files::content::{
     has_gardener_values, is_documentation, refers_to_gardener_kind,
 };
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
-use crate::input::landscapes::scanning::values_files::ValuesFile;
-use crate::input::landscapes::scanning::values_trials::{ValuesEffect, ValuesTrials};
-use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::landscapes::scanning::values_files::ValuesFile;
+use crate::landscapes::scanning::values_trials::{ValuesEffect, ValuesTrials};
+use crate::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// Finds changed files that were values in the base, but are deleted or have lost their keys.
 /// `configured` holds the values files of the base's landscapes.

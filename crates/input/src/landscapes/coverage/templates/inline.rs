@@ -3,19 +3,18 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::base::coverage::UNTRACED_EDIT;
-use crate::base::line_diff::Hunk;
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::coverage::templates::variables::{
-    add_indirect_variables, list_variables,
-};
-use crate::input::landscapes::coverage::templates::{add_template_gap, is_unread};
-use crate::input::landscapes::files::content::kinds_in;
-use crate::input::landscapes::files::hunks::{CodeLines, TextChange, describe_lines, words};
-use crate::input::landscapes::files::inline_files::InlineForm;
-use crate::input::landscapes::loading::inline_objects::{find_object_lines, list_inline_files};
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::repository::FileTree;
+use cpcap_base::coverage::UNTRACED_EDIT;
+use cpcap_base::line_diff::Hunk;
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::coverage::templates::variables::{add_indirect_variables, list_variables};
+use crate::landscapes::coverage::templates::{add_template_gap, is_unread};
+use crate::landscapes::files::content::kinds_in;
+use crate::landscapes::files::hunks::{CodeLines, TextChange, describe_lines, words};
+use crate::landscapes::files::inline_files::InlineForm;
+use crate::landscapes::loading::inline_objects::{find_object_lines, list_inline_files};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::repository::FileTree;
 
 /// Reports the scripts whose objects were not read, and the edits beside those that were.
 pub(super) fn find_inline_gaps(loader: &mut ManifestLoader<'_>, base: &FileTree, directory: &str) {

@@ -2,25 +2,24 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::base::coverage::UNTRACED_EDIT;
-use crate::input::landscapes::coverage::edited_inputs::has_same_data;
-use crate::input::landscapes::coverage::templates::inline::list_object_variables;
-use crate::input::landscapes::coverage::templates::variables::{
+use cpcap_base::coverage::UNTRACED_EDIT;
+
+use crate::landscapes::coverage::edited_inputs::has_same_data;
+use crate::landscapes::coverage::templates::inline::list_object_variables;
+use crate::landscapes::coverage::templates::variables::{
     Definition, add_indirect_variables, find_definitions, list_variables,
 };
-use crate::input::landscapes::coverage::templates::{TEMPLATE_HELP, add_template_gap, is_unread};
-use crate::input::landscapes::files::content::{
+use crate::landscapes::coverage::templates::{TEMPLATE_HELP, add_template_gap, is_unread};
+use crate::landscapes::files::content::{
     find_syntax_error, is_documentation, is_spiff_template, top_level_value,
 };
-use crate::input::landscapes::files::hunks::{
-    CodeLines, TextChange, list_names, names_file, words,
-};
-use crate::input::landscapes::files::inline_files::InlineForm;
-use crate::input::landscapes::loading::inline_objects::{
+use crate::landscapes::files::hunks::{CodeLines, TextChange, list_names, names_file, words};
+use crate::landscapes::files::inline_files::InlineForm;
+use crate::landscapes::loading::inline_objects::{
     has_inline_objects, is_template_of_other_kinds, list_inline_files,
 };
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::repository::{FileTree, is_manifest_name, split_path};
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::repository::{FileTree, is_manifest_name, split_path};
 
 /// The extensions of the files that can define variables, in addition to YAML and JSON.
 const VARIABLE_EXTENSIONS: [&str; 12] =

@@ -10,20 +10,19 @@ mod variables;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::analysis::embedded::is_generated_placeholder;
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::base::model::object::GROUP;
-use crate::base::source::Source;
-use crate::base::text::Substitution;
-use crate::base::yaml;
-use crate::input::landscapes::coverage::templates::inline::find_inline_gaps;
-use crate::input::landscapes::coverage::templates::inputs::find_template_input_gaps;
-use crate::input::landscapes::files::hunks::{TextChange, YTT_CODE};
-use crate::input::landscapes::files::inline_files::InlineForm;
-use crate::input::landscapes::loading::inline_objects::{
-    is_template_of_other_kinds, list_inline_files,
-};
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
+use cpcap_analysis::embedded::is_generated_placeholder;
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_base::model::object::GROUP;
+use cpcap_base::source::Source;
+use cpcap_base::text::Substitution;
+use cpcap_base::yaml;
+
+use crate::landscapes::coverage::templates::inline::find_inline_gaps;
+use crate::landscapes::coverage::templates::inputs::find_template_input_gaps;
+use crate::landscapes::files::hunks::{TextChange, YTT_CODE};
+use crate::landscapes::files::inline_files::InlineForm;
+use crate::landscapes::loading::inline_objects::{is_template_of_other_kinds, list_inline_files};
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
 
 pub(crate) use inputs::TemplateReferences;
 

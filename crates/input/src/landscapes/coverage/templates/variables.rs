@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::input::landscapes::files::hunks::{CodeLines, first_word, indentation};
+use crate::landscapes::files::hunks::{CodeLines, first_word, indentation};
 
 /// How many variables a value may pass through.
 const MAX_INDIRECTIONS: usize = 4;

@@ -3,14 +3,15 @@
 use std::collections::HashSet;
 use std::rc::Rc;
 
+use cpcap_analysis::probes::outcome::{ChangedFields, Outcome};
+use cpcap_base::grouping::group_by_key;
+
 use super::edit::{Edit, EditScope};
 use super::keys::{count_values, select_values};
 use super::{ClassifiedEdits, EditAnalysis};
-use crate::analysis::messages::group_by_key;
-use crate::analysis::probes::outcome::{ChangedFields, Outcome};
-use crate::input::landscapes::files::key_edits::{KeyEdit, Leaf};
-use crate::input::landscapes::files::scalars::Scalars;
-use crate::input::landscapes::files::value_lines::change_value;
+use crate::landscapes::files::key_edits::{KeyEdit, Leaf};
+use crate::landscapes::files::scalars::Scalars;
+use crate::landscapes::files::value_lines::change_value;
 
 /// Up to this number, the edits to a file are only undone one by one, which is exact.
 const MAX_SEPARATE_EDITS: usize = 8;

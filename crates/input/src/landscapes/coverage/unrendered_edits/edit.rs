@@ -4,11 +4,12 @@ use std::collections::HashSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::base::line_diff::Hunk;
-use crate::input::landscapes::files::data_patches::NodePatch;
-use crate::input::landscapes::files::data_tree::{DataNode, Shape};
-use crate::input::landscapes::files::hunks::{Replacement, TextChange, words};
-use crate::input::landscapes::files::key_edits::{DataChange, KeyEdit};
+use cpcap_base::line_diff::Hunk;
+
+use crate::landscapes::files::data_patches::NodePatch;
+use crate::landscapes::files::data_tree::{DataNode, Shape};
+use crate::landscapes::files::hunks::{Replacement, TextChange, words};
+use crate::landscapes::files::key_edits::{DataChange, KeyEdit};
 
 #[derive(Clone)]
 pub(super) struct Edit<'i> {

@@ -2,12 +2,13 @@
 
 use std::collections::HashMap;
 
+use cpcap_analysis::probes::outcome::Outcome;
+use cpcap_analysis::template_outline::{TemplateBranch, TemplateOutline};
+
 use super::EditAnalysis;
 use super::edit::{Edit, Patch};
-use crate::analysis::probes::outcome::Outcome;
-use crate::analysis::template_outline::{TemplateBranch, TemplateOutline};
-use crate::input::landscapes::coverage::edited_inputs::InputChange;
-use crate::input::landscapes::files::hunks::Replacement;
+use crate::landscapes::coverage::edited_inputs::InputChange;
+use crate::landscapes::files::hunks::Replacement;
 
 /// Limits the branches of one template that are tested, because each takes a render.
 const MAX_TESTED_BRANCHES: usize = 8;

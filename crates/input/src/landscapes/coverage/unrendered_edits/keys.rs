@@ -3,15 +3,16 @@
 use std::collections::HashSet;
 use std::rc::Rc;
 
+use cpcap_analysis::probes::outcome::Outcome;
+
 use super::edit::{Edit, EditScope, Patch};
 use super::{ClassifiedEdits, EditAnalysis};
-use crate::analysis::probes::outcome::Outcome;
-use crate::input::landscapes::coverage::edited_inputs::is_object_input;
-use crate::input::landscapes::files::data_patches::{NodePatch, replace_leaf};
-use crate::input::landscapes::files::hunks::first_word;
-use crate::input::landscapes::files::key_edits::{DataChange, KeyEdit, Leaf, LeafRole};
-use crate::input::landscapes::files::scalars::Scalars;
-use crate::input::landscapes::files::value_lines::change_value;
+use crate::landscapes::coverage::edited_inputs::is_object_input;
+use crate::landscapes::files::data_patches::{NodePatch, replace_leaf};
+use crate::landscapes::files::hunks::first_word;
+use crate::landscapes::files::key_edits::{DataChange, KeyEdit, Leaf, LeafRole};
+use crate::landscapes::files::scalars::Scalars;
+use crate::landscapes::files::value_lines::change_value;
 
 /// Keeps the leaves that have a value, once for all their aliases.
 pub(super) fn select_values(mut leaves: Vec<Leaf<'_>>) -> Vec<Leaf<'_>> {

@@ -25,18 +25,16 @@ use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
+use cpcap_analysis::probes::outcome::{ChangedFields, Outcome};
+use cpcap_base::config::file::LandscapeConfig;
 use edit::{Edit, EditScope, Patch};
 
-use crate::analysis::probes::outcome::{ChangedFields, Outcome};
-use crate::base::config::file::LandscapeConfig;
-use crate::input::landscapes::coverage::edited_inputs::{
-    EditedInput, InputChange, list_edited_inputs,
-};
-use crate::input::landscapes::coverage::probe::Prober;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::archives::{Member, list_members, pack};
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::landscapes::scanning::object_filter::ObjectFilter;
+use crate::landscapes::coverage::edited_inputs::{EditedInput, InputChange, list_edited_inputs};
+use crate::landscapes::coverage::probe::Prober;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::archives::{Member, list_members, pack};
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::landscapes::scanning::object_filter::ObjectFilter;
 
 /// Limits the other edits with which one that has no effect is tried as a refactoring.
 const MAX_PARTNERS: usize = 10;

@@ -2,20 +2,21 @@
 
 use std::ops::Range;
 
+use cpcap_analysis::messages::{join_truncated, join_with_and, quoted, quoted_unique_list};
+use cpcap_base::coverage::{PARTLY_RENDERED_EDIT, UNRENDERED_EDIT};
+use cpcap_base::secrets::mask_key;
+use cpcap_base::sort::StableSort as _;
+
 use super::ClassifiedEdits;
 use super::edit::Edit;
 use super::guards::Guard;
-use crate::analysis::messages::{join_truncated, join_with_and, quoted, quoted_unique_list};
-use crate::base::coverage::{PARTLY_RENDERED_EDIT, UNRENDERED_EDIT};
-use crate::base::secrets::mask_key;
-use crate::base::sort::StableSort as _;
-use crate::input::landscapes::coverage::edited_inputs::{EditedInput, InputChange};
-use crate::input::landscapes::files::data_tree::DataNode;
-use crate::input::landscapes::files::hunks::describe_lines;
-use crate::input::landscapes::files::key_edits::KeyEdit;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::probe_monitor::MAX_RENDERS;
-use crate::input::landscapes::scanning::release_state::find_written_expression;
+use crate::landscapes::coverage::edited_inputs::{EditedInput, InputChange};
+use crate::landscapes::files::data_tree::DataNode;
+use crate::landscapes::files::hunks::describe_lines;
+use crate::landscapes::files::key_edits::KeyEdit;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::probe_monitor::MAX_RENDERS;
+use crate::landscapes::scanning::release_state::find_written_expression;
 
 /// `guards` has a list for each input.
 pub(super) fn add_notes(

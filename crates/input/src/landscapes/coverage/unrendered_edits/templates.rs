@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::probes::outcome::Outcome;
+use cpcap_base::line_diff::Hunk;
+
 use super::EditAnalysis;
 use super::edit::{Edit, EditScope, Patch};
-use crate::analysis::probes::outcome::Outcome;
-use crate::base::line_diff::Hunk;
-use crate::input::landscapes::files::hunks::{Replacement, TextChange, is_control_line, words};
+use crate::landscapes::files::hunks::{Replacement, TextChange, is_control_line, words};
 
 /// Limits the branches that are tested separately in a hunk that has an effect.
 const MAX_BRANCHES: usize = 20;

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use cpcap_analysis::probes::markers::{WrittenValue, trace_values};
+
 use super::EditAnalysis;
 use super::edit::Edit;
 use super::keys::has_variable;
-use crate::analysis::probes::markers::{WrittenValue, trace_values};
-use crate::input::landscapes::files::key_edits::LeafRole;
-use crate::input::landscapes::loading::probe_monitor::MAX_RENDERS;
+use crate::landscapes::files::key_edits::LeafRole;
+use crate::landscapes::loading::probe_monitor::MAX_RENDERS;
 
 /// A single edit takes only one render anyway.
 const MIN_EDITS: usize = 2;

@@ -4,15 +4,15 @@ use std::collections::HashMap;
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::deployers::argo::budget::digest;
-use crate::input::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
-use crate::input::landscapes::deployers::argo::schema::{API_VERSION, SCHEMAS};
-use crate::input::landscapes::deployers::argo::template::{TemplateFiller, TemplateSyntax};
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::decoding::{FieldProblem, decode};
-use crate::input::landscapes::deployers::fields::{remove_field, select_fields};
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::files::content::{list_at, string_at};
+use crate::landscapes::deployers::argo::budget::digest;
+use crate::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
+use crate::landscapes::deployers::argo::schema::{API_VERSION, SCHEMAS};
+use crate::landscapes::deployers::argo::template::{TemplateFiller, TemplateSyntax};
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::decoding::{FieldProblem, decode};
+use crate::landscapes::deployers::fields::{remove_field, select_fields};
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::files::content::{list_at, string_at};
 
 pub(super) const RESOURCES_FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
 const IN_CLUSTER: &str = "in-cluster";

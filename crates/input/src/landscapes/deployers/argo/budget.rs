@@ -4,7 +4,7 @@ use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use serde_json::{Map, Value};
 
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::argo::unknown::Unknown;
 
 const MAX_BYTES: usize = 96 << 20;
 /// What the smallest map allocates.

@@ -1,18 +1,18 @@
 //! Finds the mistakes that keep Argo CD from syncing an Application whose objects can be rendered.
 
+use cpcap_base::model::name::subdomain_faults;
 use serde_json::json;
 
-use crate::base::model::name::subdomain_faults;
-use crate::input::landscapes::deployers::argo::application::Application;
-use crate::input::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
-use crate::input::landscapes::files::content::{
+use crate::landscapes::deployers::argo::application::Application;
+use crate::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
+use crate::landscapes::files::content::{
     contains_gardener_objects, list_at, string_at, strings_in,
 };
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::repository::normalize_url;
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::repository::normalize_url;
 
 pub(super) struct Defect {
     /// Completes "cannot sync, because".

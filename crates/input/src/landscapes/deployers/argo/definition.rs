@@ -2,19 +2,19 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::config::file::HelmRelease;
 use serde_json::{Value, json};
 
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::argo::application::{Application, list_sources};
-use crate::input::landscapes::deployers::argo::helm::{build_job, has_only_values_files};
-use crate::input::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::fields::select_fields;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::files::content::{string_at, strings_in};
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::{FileTree, join_path, normalize_url, split_path};
+use crate::landscapes::deployers::argo::application::{Application, list_sources};
+use crate::landscapes::deployers::argo::helm::{build_job, has_only_values_files};
+use crate::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::fields::select_fields;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::files::content::{string_at, strings_in};
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::{FileTree, join_path, normalize_url, split_path};
 
 /// Adds the literal paths. The rest depends on other files, so `settings` keeps the object.
 pub(super) fn read(object: &Value, definition: &mut Definition) {

@@ -1,16 +1,17 @@
 //! Selects the files of a directory source.
 
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::deployers::argo::defects::{Defect, check_manifest};
-use crate::input::landscapes::deployers::argo::patterns::PathPattern;
-use crate::input::landscapes::deployers::argo::source::ApplicationSource;
-use crate::input::landscapes::deployers::interface::UnitContext;
-use crate::input::landscapes::deployers::unit::{PartContent, UndeployedFile};
-use crate::input::landscapes::files::content::{contains_gardener_objects, string_at};
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::{FileTree, list_parents};
+use cpcap_base::model::object::ObjectKind;
+
+use crate::landscapes::deployers::argo::defects::{Defect, check_manifest};
+use crate::landscapes::deployers::argo::patterns::PathPattern;
+use crate::landscapes::deployers::argo::source::ApplicationSource;
+use crate::landscapes::deployers::interface::UnitContext;
+use crate::landscapes::deployers::unit::{PartContent, UndeployedFile};
+use crate::landscapes::files::content::{contains_gardener_objects, string_at};
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::{FileTree, list_parents};
 
 const SKIP_MARKER: &str = "+argocd:skip-file-rendering";
 

@@ -2,24 +2,24 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::yaml::merge_json;
+use cpcap_base::yaml::{self, YamlDocument};
 use serde_json::{Value, json};
 
-use crate::base::yaml::merge_json;
-use crate::base::yaml::{self, YamlDocument};
-use crate::input::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
-use crate::input::landscapes::deployers::argo::patterns::{PathPattern, select_by_pathspec};
-use crate::input::landscapes::deployers::argo::repository::GitLocation;
-use crate::input::landscapes::deployers::argo::schema::GENERATOR;
-use crate::input::landscapes::deployers::argo::template::{
+use crate::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
+use crate::landscapes::deployers::argo::patterns::{PathPattern, select_by_pathspec};
+use crate::landscapes::deployers::argo::repository::GitLocation;
+use crate::landscapes::deployers::argo::schema::GENERATOR;
+use crate::landscapes::deployers::argo::template::{
     FilledTemplate, Parameters, TemplateFiller, TemplateSyntax, fill_all, format_scalar,
 };
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::decoding::decode_part;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::deployers::unit::SourceRevision;
-use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
-use crate::input::landscapes::files::syntax::SyntaxError;
-use crate::input::repository::{is_hidden, split_path};
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::decoding::decode_part;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::deployers::unit::SourceRevision;
+use crate::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::landscapes::files::syntax::SyntaxError;
+use crate::repository::{is_hidden, split_path};
 
 /// Limits the parameter sets that the generators of one ApplicationSet produce along the way.
 const MAX_PARAMETER_SETS: usize = 20_000;

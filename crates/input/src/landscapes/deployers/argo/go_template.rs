@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cpcap_host::process::ProcessError;
 use serde_json::{Map, Value, json};
 
-use crate::host::process::ProcessError;
-use crate::input::landscapes::deployers::argo::budget::MemoryBudget;
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::FileTree;
+use crate::landscapes::deployers::argo::budget::MemoryBudget;
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::FileTree;
 
 /// What a run counts for in the budget, which thereby also limits their number.
 const RUN_BYTES: usize = 1 << 20;

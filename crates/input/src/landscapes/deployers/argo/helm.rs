@@ -2,17 +2,17 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::config::file::HelmRelease;
 use serde_json::Value;
 
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::argo::patterns::expand_values_pattern;
-use crate::input::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::{FileTree, is_pattern, join_path};
+use crate::landscapes::deployers::argo::patterns::expand_values_pattern;
+use crate::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::{FileTree, is_pattern, join_path};
 
 /// An item of `valueFiles` or `fileParameters`.
 pub(super) struct FileReference<'a> {

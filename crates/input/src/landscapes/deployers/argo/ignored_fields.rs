@@ -1,13 +1,13 @@
 //! Reads the `ignoreDifferences` of an Application.
 
+use cpcap_base::deployment::OwnedObjectKey;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::model::path::extend_pointer;
 use serde_json::Value;
 
-use crate::base::deployment::OwnedObjectKey;
-use crate::base::model::object::GROUP;
-use crate::base::model::path::extend_pointer;
-use crate::input::landscapes::deployers::argo::patterns::PathPattern;
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::landscapes::deployers::argo::patterns::PathPattern;
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::files::content::{list_at, string_at, strings_in};
 
 /// The ignored fields of one object.
 #[derive(Default)]

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use crate::input::landscapes::deployers::argo::source::{ApplicationSource, is_zero};
-use crate::input::landscapes::deployers::fields::{append, insert_entries};
-use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
-use crate::input::repository::FileTree;
+use crate::landscapes::deployers::argo::source::{ApplicationSource, is_zero};
+use crate::landscapes::deployers::fields::{append, insert_entries};
+use crate::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::render::{RenderJob, RenderOptions};
+use crate::repository::FileTree;
 
 pub(super) fn build_job(
     source: &ApplicationSource<'_>,

@@ -20,22 +20,22 @@ mod template;
 mod translate;
 mod unknown;
 
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::source::rendering::TextSelector;
 use serde_json::Value;
 
-use crate::base::config::file::ManifestSource;
-use crate::base::deployment::ApplyMode;
-use crate::base::source::rendering::TextSelector;
-use crate::input::landscapes::deployers::decoding::{ProblemKind, decode};
-use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
-use crate::input::landscapes::deployers::field_gaps::describe_problems;
-use crate::input::landscapes::deployers::fields::remove_field;
-use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
-use crate::input::landscapes::deployers::objects::ObjectStore;
-use crate::input::landscapes::deployers::schema::ObjectSchema;
-use crate::input::landscapes::deployers::unit::DeploymentUnit;
-use crate::input::landscapes::files::content::kinds_in;
-use crate::input::landscapes::files::content::string_at;
-use crate::input::landscapes::rendering::render::RenderJob;
+use crate::landscapes::deployers::decoding::{ProblemKind, decode};
+use crate::landscapes::deployers::definition::{Definition, DeployerKind};
+use crate::landscapes::deployers::field_gaps::describe_problems;
+use crate::landscapes::deployers::fields::remove_field;
+use crate::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
+use crate::landscapes::deployers::objects::ObjectStore;
+use crate::landscapes::deployers::schema::ObjectSchema;
+use crate::landscapes::deployers::unit::DeploymentUnit;
+use crate::landscapes::files::content::kinds_in;
+use crate::landscapes::files::content::string_at;
+use crate::landscapes::rendering::render::RenderJob;
 
 use application::Application;
 pub(crate) use application::normalize_destination;

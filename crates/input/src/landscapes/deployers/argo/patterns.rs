@@ -6,7 +6,7 @@ use std::str::Chars;
 
 use globset::{GlobBuilder, GlobSet, GlobSetBuilder};
 
-use crate::input::repository::{is_within, join_path};
+use crate::repository::{is_within, join_path};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Dialect {

@@ -1,9 +1,9 @@
 //! Finds out which repository and revision a source or git generator reads.
 
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::deployers::unit::SourceRevision;
-use crate::input::repository::{normalize_url, split_path};
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::deployers::unit::SourceRevision;
+use crate::repository::{normalize_url, split_path};
 
 /// A `repoURL` and its revision.
 #[derive(Clone, Copy)]

@@ -1,10 +1,10 @@
 //! The types of Argo CD's objects. A field that is not `Unmodeled` is either translated, or cannot
 //! affect a Gardener object.
 
-use crate::input::landscapes::deployers::schema::FieldType::{
+use crate::landscapes::deployers::schema::FieldType::{
     self, Any, Boolean, Integer, List, Map, Object, OneOf, Text, Unmodeled,
 };
-use crate::input::landscapes::deployers::schema::{
+use crate::landscapes::deployers::schema::{
     Field, ObjectSchema, SECTION, SELECTOR, TEXT_MAP, TEXTS, fields,
 };
 

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::deployers::argo::application::Application;
-use crate::input::landscapes::deployers::argo::budget::digest;
-use crate::input::landscapes::deployers::argo::ignored_fields::convert_jq_path;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
-use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::landscapes::deployers::argo::application::Application;
+use crate::landscapes::deployers::argo::budget::digest;
+use crate::landscapes::deployers::argo::ignored_fields::convert_jq_path;
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::landscapes::files::content::{list_at, string_at, strings_in};
 
 /// `spec` is that of `owner`.
 pub(super) fn apply(

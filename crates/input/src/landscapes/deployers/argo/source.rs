@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::deployers::argo::application::Application;
-use crate::input::landscapes::deployers::argo::repository::GitLocation;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::repository::{FileTree, join_path};
+use crate::landscapes::deployers::argo::application::Application;
+use crate::landscapes::deployers::argo::repository::GitLocation;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::repository::{FileTree, join_path};
 
 /// A placeholder for the ID of the commit, which does not exist before the merge.
 const COMMIT: &str = "abcdefabcdefabcdefabcdefabcdefabcdefabcd";

@@ -1,15 +1,15 @@
 //! Translates the sync policy of an Application, and the annotations of its objects, into a unit.
 
+use cpcap_base::deployment::{ApplyMode, OwnedObjectKey};
+use cpcap_base::source::units::{ApplyUnit, UnitId, UnitMember};
 use serde_json::{Value, json};
 
-use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::source::units::{ApplyUnit, UnitId, UnitMember};
-use crate::input::landscapes::deployers::argo::application::{Application, RESOURCES_FINALIZER};
-use crate::input::landscapes::deployers::argo::ignored_fields::IgnoredFields;
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::unit::{GapScope, UnitGap, UnitPolicy};
-use crate::input::landscapes::files::content::{string_at, strings_in};
+use crate::landscapes::deployers::argo::application::{Application, RESOURCES_FINALIZER};
+use crate::landscapes::deployers::argo::ignored_fields::IgnoredFields;
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::unit::{GapScope, UnitGap, UnitPolicy};
+use crate::landscapes::files::content::{string_at, strings_in};
 
 const SYNC_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 const SYNC_WAVE: &str = "argocd.argoproj.io/sync-wave";

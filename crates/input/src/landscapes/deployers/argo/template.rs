@@ -2,11 +2,11 @@
 
 use serde_json::{Map, Value};
 
-use crate::input::landscapes::deployers::argo::budget::{MemoryBudget, digest, measure};
-use crate::input::landscapes::deployers::argo::go_template;
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::interface::SourceContext;
-use crate::input::landscapes::files::content::strings_in;
+use crate::landscapes::deployers::argo::budget::{MemoryBudget, digest, measure};
+use crate::landscapes::deployers::argo::go_template;
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::interface::SourceContext;
+use crate::landscapes::files::content::strings_in;
 
 /// What Go prints for a missing key.
 const NO_VALUE: &str = "<no value>";

@@ -1,26 +1,24 @@
 //! Translates each Application into a deployment unit.
 
+use cpcap_base::source::units::{Destination, UnitId};
 use serde_json::{Value, json};
 
-use crate::base::source::units::{Destination, UnitId};
-use crate::input::landscapes::deployers::argo::application::Application;
-use crate::input::landscapes::deployers::argo::defects::Defect;
-use crate::input::landscapes::deployers::argo::directory::DirectoryFiles;
-use crate::input::landscapes::deployers::argo::schema::{API_VERSION, SCHEMAS};
-use crate::input::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
-use crate::input::landscapes::deployers::argo::sync::SyncPolicy;
-use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::argo::{
-    APPLICATION_SET, defects, definition, helm, kustomize,
-};
-use crate::input::landscapes::deployers::decoding::{ProblemKind, decode};
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::field_gaps::describe_problems;
-use crate::input::landscapes::deployers::interface::UnitContext;
-use crate::input::landscapes::deployers::unit::{
+use crate::landscapes::deployers::argo::application::Application;
+use crate::landscapes::deployers::argo::defects::Defect;
+use crate::landscapes::deployers::argo::directory::DirectoryFiles;
+use crate::landscapes::deployers::argo::schema::{API_VERSION, SCHEMAS};
+use crate::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
+use crate::landscapes::deployers::argo::sync::SyncPolicy;
+use crate::landscapes::deployers::argo::unknown::Unknown;
+use crate::landscapes::deployers::argo::{APPLICATION_SET, defects, definition, helm, kustomize};
+use crate::landscapes::deployers::decoding::{ProblemKind, decode};
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::field_gaps::describe_problems;
+use crate::landscapes::deployers::interface::UnitContext;
+use crate::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
 };
-use crate::input::landscapes::files::content::string_at;
+use crate::landscapes::files::content::string_at;
 
 struct UnitBuilder<'b> {
     application: &'b Application,

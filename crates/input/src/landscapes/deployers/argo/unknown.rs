@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::input::landscapes::files::syntax::SyntaxError;
+use crate::landscapes::files::syntax::SyntaxError;
 
 const USE_RENDERED: &str = "render the objects in your pipeline, and use `cpcap check --rendered`";
 

@@ -2,16 +2,16 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::units::{ApplyUnit, UnitId, UnitMember, UpdatePolicy};
 use serde_json::Value;
 
-use crate::base::deployment::ApplyMode;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::units::{ApplyUnit, UnitId, UnitMember, UpdatePolicy};
-use crate::input::landscapes::deployers::flux::patches::selects;
-use crate::input::landscapes::deployers::objects::ObjectReference;
-use crate::input::landscapes::deployers::unit::UnitPolicy;
-use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
-use crate::input::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::deployers::flux::patches::selects;
+use crate::landscapes::deployers::objects::ObjectReference;
+use crate::landscapes::deployers::unit::UnitPolicy;
+use crate::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::landscapes::files::outline::DocumentOutline;
 
 const DECRYPT_KEY: &str = "kustomize.toolkit.fluxcd.io/decrypt";
 

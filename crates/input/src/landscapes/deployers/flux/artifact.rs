@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, HashMap};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use serde_json::Value;
 
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::strings_in;
-use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::repository::{FileTree, is_within, join_path, list_parents, split_path};
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::strings_in;
+use crate::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::repository::{FileTree, is_within, join_path, list_parents, split_path};
 
 const IGNORE_FILE: &str = ".sourceignore";
 pub(super) const LINK: &str = "Flux leaves symbolic links out of its artifact";

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::input::landscapes::deployers::flux::patches::selects;
-use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::landscapes::deployers::flux::patches::selects;
+use crate::landscapes::files::content::{list_at, parse_documents, string_at};
 
 pub(super) const OPERATOR_GROUP: &str = "fluxcd.controlplane.io";
 

@@ -2,35 +2,33 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use serde_json::{Value, json};
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
-use crate::input::landscapes::deployers::fields::{append, select_fields};
-use crate::input::landscapes::deployers::flux::apply::{
-    KustomizationPolicy, describe_kustomization,
-};
-use crate::input::landscapes::deployers::flux::artifact::{Artifact, LINK, artifact_path};
-use crate::input::landscapes::deployers::flux::patches::{
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
+use crate::landscapes::deployers::fields::{append, select_fields};
+use crate::landscapes::deployers::flux::apply::{KustomizationPolicy, describe_kustomization};
+use crate::landscapes::deployers::flux::artifact::{Artifact, LINK, artifact_path};
+use crate::landscapes::deployers::flux::patches::{
     add_common_metadata, inline_patch, list_patches, may_patch_gardener, selects,
 };
-use crate::input::landscapes::deployers::flux::schema::SCHEMAS;
-use crate::input::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
-use crate::input::landscapes::deployers::flux::values::add_variables;
-use crate::input::landscapes::deployers::interface::UnitContext;
-use crate::input::landscapes::deployers::objects::ObjectReference;
-use crate::input::landscapes::deployers::unit::{
+use crate::landscapes::deployers::flux::schema::SCHEMAS;
+use crate::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
+use crate::landscapes::deployers::flux::values::add_variables;
+use crate::landscapes::deployers::interface::UnitContext;
+use crate::landscapes::deployers::objects::ObjectReference;
+use crate::landscapes::deployers::unit::{
     DeploymentUnit, PartContent, SourceRevision, UndeployedFile, UnitPart,
 };
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     contains_gardener_objects, list_at, parse_documents, string_at, strings_in,
 };
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::rendering::kustomize::is_remote_reference;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::repository::{is_manifest_name, join_path, list_parents, split_path};
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::rendering::kustomize::is_remote_reference;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::repository::{is_manifest_name, join_path, list_parents, split_path};
 
 pub(super) fn read(object: &Value, definition: &mut Definition) {
     let spec = &object["spec"];

@@ -11,20 +11,20 @@ mod source;
 mod target_path;
 mod values;
 
+use cpcap_base::config::file::ManifestSource;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::source::rendering::TextSelector;
+use cpcap_base::source::units::ApplyUnit;
 use serde_json::Value;
 
-use crate::base::config::file::ManifestSource;
-use crate::base::deployment::ApplyMode;
-use crate::base::source::rendering::TextSelector;
-use crate::base::source::units::ApplyUnit;
-use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
-use crate::input::landscapes::deployers::fields::remove_field;
-use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
-use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
-use crate::input::landscapes::deployers::schema::ObjectSchema;
-use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
-use crate::input::landscapes::files::content::{kinds_in, string_at};
-use crate::input::landscapes::rendering::render::RenderJob;
+use crate::landscapes::deployers::definition::{Definition, DeployerKind};
+use crate::landscapes::deployers::fields::remove_field;
+use crate::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
+use crate::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::landscapes::deployers::schema::ObjectSchema;
+use crate::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::landscapes::files::content::{kinds_in, string_at};
+use crate::landscapes::rendering::render::RenderJob;
 
 const KUSTOMIZATION: DeployerKind = DeployerKind {
     group: Some("kustomize.toolkit.fluxcd.io"),

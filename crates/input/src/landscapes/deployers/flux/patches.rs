@@ -1,12 +1,12 @@
 //! The patches, selectors and metadata that Flux passes to Kustomize.
 
+use cpcap_base::model::object::ObjectKind;
 use serde_json::{Value, json};
 
-use crate::base::model::object::ObjectKind;
-use crate::input::landscapes::deployers::fields::{append, insert_entries};
-use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
-use crate::input::landscapes::files::mentions::is_gardener_kind;
-use crate::input::landscapes::rendering::variables::SUBSTITUTE_KEY;
+use crate::landscapes::deployers::fields::{append, insert_entries};
+use crate::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::landscapes::files::mentions::is_gardener_kind;
+use crate::landscapes::rendering::variables::SUBSTITUTE_KEY;
 
 /// `patches`, and the older fields that it replaces.
 pub(super) const PATCH_FIELDS: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];

@@ -1,29 +1,29 @@
 //! Translates a HelmRelease into the Helm invocation of helm-controller.
 
+use cpcap_base::config::file::HelmRelease;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
-use crate::input::landscapes::deployers::fields::{append, select_fields};
-use crate::input::landscapes::deployers::flux::apply::{ReleasePolicy, describe_release};
-use crate::input::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
-use crate::input::landscapes::deployers::flux::patches::{
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
+use crate::landscapes::deployers::fields::{append, select_fields};
+use crate::landscapes::deployers::flux::apply::{ReleasePolicy, describe_release};
+use crate::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
+use crate::landscapes::deployers::flux::patches::{
     add_common_metadata, inline_patch, list_patches,
 };
-use crate::input::landscapes::deployers::flux::schema::SCHEMAS;
-use crate::input::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
-use crate::input::landscapes::deployers::flux::values::{add_values, decode_references};
-use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
-use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
-use crate::input::landscapes::deployers::unit::{
+use crate::landscapes::deployers::flux::schema::SCHEMAS;
+use crate::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
+use crate::landscapes::deployers::flux::values::{add_values, decode_references};
+use crate::landscapes::deployers::interface::{SourceContext, UnitContext};
+use crate::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
 };
-use crate::input::landscapes::files::content::{list_at, parse_documents, string_at, strings_in};
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::repository::join_path;
+use crate::landscapes::files::content::{list_at, parse_documents, string_at, strings_in};
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::repository::join_path;
 
 const MAX_RELEASE_NAME: usize = 53;
 

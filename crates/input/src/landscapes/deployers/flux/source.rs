@@ -4,20 +4,20 @@
 //! source that the repository does not define is assumed to have the files of the change, if the
 //! path exists here.
 
+use cpcap_base::model::constraint::Constraint;
+use cpcap_base::model::version::Version;
 use serde_json::{Value, json};
 
-use crate::base::model::constraint::Constraint;
-use crate::base::model::version::Version;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
-use crate::input::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
-use crate::input::landscapes::deployers::flux::schema::SCHEMAS;
-use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
-use crate::input::landscapes::deployers::objects::{ClusterObject, ObjectReference, ObjectStore};
-use crate::input::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
-use crate::input::landscapes::files::content::{list_at, string_at};
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::repository::{is_within, normalize_url, split_path};
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
+use crate::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
+use crate::landscapes::deployers::flux::schema::SCHEMAS;
+use crate::landscapes::deployers::interface::{SourceContext, UnitContext};
+use crate::landscapes::deployers::objects::{ClusterObject, ObjectReference, ObjectStore};
+use crate::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
+use crate::landscapes::files::content::{list_at, string_at};
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::repository::{is_within, normalize_url, split_path};
 
 /// The name that `flux bootstrap` gives to the repository itself.
 const OWN_SOURCE: &str = "flux-system";

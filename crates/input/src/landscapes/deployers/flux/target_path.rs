@@ -1,8 +1,7 @@
 //! Assigns the Helm values that have a `targetPath`, as helm-controller does.
 
+use cpcap_base::yaml::merge_json;
 use serde_json::{Value, json};
-
-use crate::base::yaml::merge_json;
 
 const MAX_DEPTH: usize = 30;
 const MAX_INDEX: usize = 65_536;

@@ -4,28 +4,24 @@
 //! in a file beside the Flux object, and then elsewhere in the repository if only one file defines
 //! it.
 
+use cpcap_base::model::version::Version;
+use cpcap_base::source::rendering::TextSelector;
+use cpcap_base::yaml;
+use cpcap_base::yaml::merge_json;
 use serde_json::{Value, json};
 
-use crate::base::model::version::Version;
-use crate::base::source::rendering::TextSelector;
-use crate::base::yaml;
-use crate::base::yaml::merge_json;
-use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::field_gaps::list_field_gaps;
-use crate::input::landscapes::deployers::flux::target_path::Assignment;
-use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
-use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
-use crate::input::landscapes::deployers::schema::CORE_SCHEMAS;
-use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
-use crate::input::landscapes::files::ciphertext::{
-    ValueType, has_ciphertext, remove_sops_metadata,
-};
-use crate::input::landscapes::files::content::{list_at, string_at};
-use crate::input::landscapes::rendering::expressions::is_variable_name;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::variables::{
-    SecretVariable, UndefinedVariable, Variables,
-};
+use crate::landscapes::deployers::definition::Definition;
+use crate::landscapes::deployers::field_gaps::list_field_gaps;
+use crate::landscapes::deployers::flux::target_path::Assignment;
+use crate::landscapes::deployers::interface::{SourceContext, UnitContext};
+use crate::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::landscapes::deployers::schema::CORE_SCHEMAS;
+use crate::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::landscapes::files::ciphertext::{ValueType, has_ciphertext, remove_sops_metadata};
+use crate::landscapes::files::content::{list_at, string_at};
+use crate::landscapes::rendering::expressions::is_variable_name;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::variables::{SecretVariable, UndefinedVariable, Variables};
 
 /// Returns the items of `substituteFrom` and `valuesFrom`, each with the object that it names.
 pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectReference, &Value)> {

@@ -3,14 +3,15 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_base::secrets::mentions_secrets;
+
 use super::{ManifestLoader, Revision};
-use crate::base::secrets::mentions_secrets;
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::error::{RenderError, SourceFailure};
-use crate::input::landscapes::loading::loader::renderings::JobResult;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, is_within, split_path};
+use crate::landscapes::deployers::Definition;
+use crate::landscapes::error::{RenderError, SourceFailure};
+use crate::landscapes::loading::loader::renderings::JobResult;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::inventory::SourceInventory;
+use crate::repository::{FileTree, is_within, split_path};
 
 impl ManifestLoader<'_> {
     /// Examines the files that are deployed from `entries`. One matters only if it names a source

@@ -3,16 +3,15 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::coverage::UNREAD_EDIT;
-use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileChange, FileId};
-use crate::input::landscapes::files::ciphertext::{
-    CLEAR_TEXT_HELP, has_ciphertext, remove_sops_metadata,
-};
-use crate::input::landscapes::files::content::{parse_documents, string_at, strings_in};
-use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
-use crate::input::landscapes::rendering::varying_objects::depends_on_ciphertext;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::coverage::UNREAD_EDIT;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::source::{FileChange, FileId};
+
+use crate::landscapes::files::ciphertext::{CLEAR_TEXT_HELP, has_ciphertext, remove_sops_metadata};
+use crate::landscapes::files::content::{parse_documents, string_at, strings_in};
+use crate::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+use crate::landscapes::rendering::varying_objects::depends_on_ciphertext;
 
 impl ManifestLoader<'_> {
     /// `manifests` are those of the newer revision, and must have been linked to the older ones.

@@ -1,14 +1,15 @@
 //! Records what the loader could not read or render.
 
-use crate::base::config::file::NAME;
-use crate::base::coverage::{GapCode, NOT_APPLIED, UNREAD_EDIT};
-use crate::base::source::{GapEffect, InputGap};
-use crate::input::landscapes::deployers::{GapScope, UnitGap};
-use crate::input::landscapes::error::{RenderError, SourceFailure};
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::SkipReason;
-use crate::output::views::diff::shorten_path;
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::{GapCode, NOT_APPLIED, UNREAD_EDIT};
+use cpcap_base::source::{GapEffect, InputGap};
+use cpcap_output::views::diff::shorten_path;
+
+use crate::landscapes::deployers::{GapScope, UnitGap};
+use crate::landscapes::error::{RenderError, SourceFailure};
+use crate::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::SkipReason;
 
 impl ManifestLoader<'_> {
     /// Records that `path` was not rendered.

@@ -5,16 +5,15 @@
 //! the build ignores or deletes does not count. A rejected dependency that is unpacked in `charts/`
 //! affects neither a HelmRelease, nor an Application whose chart has all its dependencies in git.
 
-use crate::base::coverage::{DEPENDENCY_BUILD, GapCode, SKIPPED_SCHEMA, UNVERIFIED_LOCK};
-use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::dependency_build::DependencyBuild;
-use crate::input::landscapes::rendering::helm::ChartFiles;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::requirements::{
-    CHART_FILE, DEPENDENCY_FILES, Requirements,
-};
-use crate::input::repository::{FileTree, join_path, split_path};
+use cpcap_base::coverage::{DEPENDENCY_BUILD, GapCode, SKIPPED_SCHEMA, UNVERIFIED_LOCK};
+
+use crate::landscapes::files::content::is_documentation;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::dependency_build::DependencyBuild;
+use crate::landscapes::rendering::helm::ChartFiles;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::requirements::{CHART_FILE, DEPENDENCY_FILES, Requirements};
+use crate::repository::{FileTree, join_path, split_path};
 
 const UPDATE_HELP: &str = "run `helm dependency update`, and commit the lock file";
 

@@ -4,21 +4,21 @@ use std::collections::HashSet;
 use std::path::Path;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::model::path::extend_pointer;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::{FileChange, FileId, HelmFeature, HelmFeatureUse};
 use serde_json::Value;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::model::object::GROUP;
-use crate::base::model::path::extend_pointer;
-use crate::base::revisions::Revisions;
-use crate::base::source::{FileChange, FileId, HelmFeature, HelmFeatureUse};
-use crate::input::landscapes::files::content::{
+use crate::landscapes::files::content::{
     contains_gardener_objects, parse_documents, top_level_value,
 };
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::release_state::find_release_state;
-use crate::input::repository::join_path;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::release_state::find_release_state;
+use crate::repository::join_path;
 
 const HOOK_ANNOTATION: &str = "helm.sh/hook";
 

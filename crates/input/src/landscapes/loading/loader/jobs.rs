@@ -3,25 +3,26 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::model::object::GROUP;
-use crate::base::secrets::{SecretInputs, mentions_secrets};
-use crate::base::source::FileId;
-use crate::base::source::rendering::Rendering;
-use crate::base::yaml::has_sops_metadata;
-use crate::host::cutoff::is_cut_off;
-use crate::host::process::ProcessError;
-use crate::input::landscapes::error::{RenderError, SourceFailure};
-use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::loading::loader::renderings::JobResult;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
-use crate::input::landscapes::rendering::rendered::{
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::model::object::GROUP;
+use cpcap_base::secrets::{SecretInputs, mentions_secrets};
+use cpcap_base::source::FileId;
+use cpcap_base::source::rendering::Rendering;
+use cpcap_base::yaml::has_sops_metadata;
+use cpcap_host::cutoff::is_cut_off;
+use cpcap_host::process::ProcessError;
+
+use crate::landscapes::error::{RenderError, SourceFailure};
+use crate::landscapes::files::content::{contains_gardener_objects, is_documentation};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::loading::loader::renderings::JobResult;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
-use crate::input::landscapes::scanning::values_trials::SampleRelease;
-use crate::input::repository::{is_manifest_name, join_path, split_path};
+use crate::landscapes::scanning::values_trials::SampleRelease;
+use crate::repository::{is_manifest_name, join_path, split_path};
 
 /// Limits the releases of one chart that a file is tried with.
 const MAX_SAMPLES: usize = 4;

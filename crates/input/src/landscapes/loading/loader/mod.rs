@@ -15,37 +15,33 @@ use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
+use cpcap_analysis::embedded::extract_manifests;
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::baseline::is_baseline;
+use cpcap_base::config::file::NAME;
+use cpcap_base::coverage::GapCode;
+pub(crate) use cpcap_base::coverage::UNRENDERED;
+use cpcap_base::revisions::Side;
+use cpcap_base::source::{Source, Sources};
+use cpcap_host::paths::matches_patterns;
+use cpcap_host::{CliError, CliResult};
 use ignore::gitignore::Gitignore;
 use serde_json::Value;
 
-use crate::analysis::embedded::extract_manifests;
-use crate::analysis::landscape::InputFile;
-use crate::base::config::baseline::is_baseline;
-use crate::base::config::file::NAME;
-use crate::base::coverage::GapCode;
-pub(crate) use crate::base::coverage::UNRENDERED;
-use crate::base::revisions::Side;
-use crate::base::source::{Source, Sources};
-use crate::host::paths::matches_patterns;
-use crate::host::{CliError, CliResult};
-use crate::input::inputs;
-use crate::input::landscapes::deployers::{
+use crate::inputs;
+use crate::landscapes::deployers::{
     DeployerKind, ObjectReference, is_source_object, list_implied_objects,
 };
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
-    ObjectIdentity, object_identities, parse_documents,
-};
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::render::RenderOptions;
-use crate::input::landscapes::rendering::variables::Variables;
-use crate::input::landscapes::scanning::inventory::{Scanner, SourceInventory};
-use crate::input::repository::{
-    FileTree, Origin, SkipReason, is_manifest_name, is_within, split_path,
-};
-use crate::input::settings::relative_path;
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{ObjectIdentity, object_identities, parse_documents};
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::rendering::render::RenderOptions;
+use crate::landscapes::rendering::variables::Variables;
+use crate::landscapes::scanning::inventory::{Scanner, SourceInventory};
+use crate::repository::{FileTree, Origin, SkipReason, is_manifest_name, is_within, split_path};
+use crate::settings::relative_path;
 
 pub(crate) const SKIPPED: GapCode = GapCode::remark("input/not-read");
 
@@ -370,7 +366,7 @@ impl<'a> ManifestLoader<'a> {
         let parse = |tree: &FileTree| {
             let text = String::from_utf8(tree.read(path).ok()?).ok()?;
             let is_valid =
-                crate::base::yaml::read(&text).iter().all(|document| document.problems.is_empty());
+                cpcap_base::yaml::read(&text).iter().all(|document| document.problems.is_empty());
             is_valid.then(|| parse_documents(&text))
         };
         self.is_changed(path)

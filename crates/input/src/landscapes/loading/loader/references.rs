@@ -1,9 +1,9 @@
 //! Follows the references of Shoots, which are known only once those have been rendered.
 
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::scanning::inventory::{has_file_in, list_referenced_names};
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::manifests::LandscapeManifests;
+use crate::landscapes::scanning::inventory::{has_file_in, list_referenced_names};
 
 impl ManifestLoader<'_> {
     /// Whether a source is loaded for a referenced object, and has no Gardener object.

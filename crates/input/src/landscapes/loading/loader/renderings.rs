@@ -2,20 +2,20 @@
 
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
-use std::panic::AssertUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::kustomize::is_kustomization;
+use cpcap_base::config::file::HelmRelease;
+use cpcap_base::source::FileId;
+use cpcap_base::source::rendering::{DataExtent, DataFile, Rendering};
+
 use super::{ManifestLoader, Revision};
-use crate::analysis::landscape::InputFile;
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::config::file::HelmRelease;
-use crate::base::source::FileId;
-use crate::base::source::rendering::{DataExtent, DataFile, Rendering};
-use crate::input::landscapes::loading::loader::repetition::RepeatableJob;
-use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
-use crate::input::landscapes::rendering::render_input::RenderInput;
-use crate::input::repository::{is_manifest_name, is_pattern, split_path};
+use crate::landscapes::loading::loader::repetition::RepeatableJob;
+use crate::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::landscapes::rendering::render_input::RenderInput;
+use crate::repository::{is_manifest_name, is_pattern, split_path};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum JobResult {
@@ -123,7 +123,7 @@ impl ManifestLoader<'_> {
             inputs,
             data,
             output: Vec::new(),
-            renderer: Box::new(AssertUnwindSafe(repeatable)),
+            renderer: Box::new(repeatable),
         }
     }
 

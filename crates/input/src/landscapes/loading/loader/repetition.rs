@@ -4,19 +4,20 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
-use std::panic::AssertUnwindSafe;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
 
-use crate::base::source::rendering::{RenderFailure, Rerender, Volatility};
-use crate::base::source::{FileId, Sources};
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::loading::loader::cache::snapshot::LoaderSnapshot;
-use crate::input::landscapes::loading::loader::cache::trail::{JobFocus, JobId, WalkTrail};
-use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
-use crate::input::landscapes::rendering::rendered::{split_documents, with_default_namespace};
-use crate::input::landscapes::rendering::volatility::find_volatility;
-use crate::input::repository::FileTree;
+use cpcap_base::source::rendering::{RenderFailure, Rerender, Volatility};
+use cpcap_base::source::{FileId, Sources};
+
+use crate::landscapes::error::RenderError;
+use crate::landscapes::loading::loader::cache::snapshot::LoaderSnapshot;
+use crate::landscapes::loading::loader::cache::trail::{JobFocus, JobId, WalkTrail};
+use crate::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::landscapes::rendering::rendered::{split_documents, with_default_namespace};
+use crate::landscapes::rendering::volatility::find_volatility;
+use crate::repository::FileTree;
 
 pub(super) struct RepeatableJob {
     pub loader: Arc<LoaderSnapshot>,
@@ -58,7 +59,10 @@ impl fmt::Debug for RepeatableJob {
 }
 
 // A panic cannot leave the trees or the caches half updated: each is behind a lock.
-impl Rerender for AssertUnwindSafe<RepeatableJob> {
+impl UnwindSafe for RepeatableJob {}
+impl RefUnwindSafe for RepeatableJob {}
+
+impl Rerender for RepeatableJob {
     fn render(
         &self,
         sources: &Sources,

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use crate::input::landscapes::files::ciphertext::{create_variable_placeholder, has_ciphertext};
-use crate::input::landscapes::rendering::variables::Variables;
+use crate::landscapes::files::ciphertext::{create_variable_placeholder, has_ciphertext};
+use crate::landscapes::rendering::variables::Variables;
 
 /// Replaces each `${NAME}` that is a whole value. Adds the files that define them to `files`.
 pub(super) fn mark_encrypted_variables(

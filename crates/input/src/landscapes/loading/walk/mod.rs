@@ -7,33 +7,31 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::HelmRelease;
+use cpcap_base::deployment::ApplyMode;
+use cpcap_base::source::Place;
+use cpcap_base::source::units::{ApplyUnit, UnitMember};
 use serde_json::Value;
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::HelmRelease;
-use crate::base::deployment::ApplyMode;
-use crate::base::source::Place;
-use crate::base::source::units::{ApplyUnit, UnitMember};
-use crate::input::landscapes::deployers::{
+use crate::landscapes::deployers::{
     Definition, Deployer, DeployerKind, DeploymentUnit, ObjectReference, ObjectStore, PartContent,
     SourceContext, SourceRevision, UnitContext, UnitPart, list_implied_objects,
 };
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
-    contains_gardener_objects, parse_documents, string_at,
-};
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::loading::loaded::{LoadedSources, LoadedUnit};
-use crate::input::landscapes::loading::loader::cache::trail::{TrailRecorder, WalkTrail};
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::loading::naming::landscape_name;
-use crate::input::landscapes::loading::unit_loading::{
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{contains_gardener_objects, parse_documents, string_at};
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::loading::loaded::{LoadedSources, LoadedUnit};
+use crate::landscapes::loading::loader::cache::trail::{TrailRecorder, WalkTrail};
+use crate::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::landscapes::loading::naming::landscape_name;
+use crate::landscapes::loading::unit_loading::{
     UnitOutput, list_secret_gaps, load_parts, render_unit,
 };
-use crate::input::landscapes::loading::walk::encrypted_variables::mark_encrypted_variables;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::variables::Variables;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::landscapes::loading::walk::encrypted_variables::mark_encrypted_variables;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::variables::Variables;
+use crate::landscapes::scanning::inventory::SourceInventory;
 
 const MAX_DEPLOYER_OBJECTS: usize = 10_000;
 

@@ -6,9 +6,9 @@ use std::collections::HashSet;
 use serde_json::Value;
 
 use super::{DeployerWalk, PendingObject};
-use crate::input::landscapes::deployers::{Definition, ObjectReference, is_source_object};
-use crate::input::landscapes::files::content::parse_documents;
-use crate::input::repository::{is_within, split_path};
+use crate::landscapes::deployers::{Definition, ObjectReference, is_source_object};
+use crate::landscapes::files::content::parse_documents;
+use crate::repository::{is_within, split_path};
 
 impl DeployerWalk<'_, '_> {
     /// Keeps an object that others can refer to, with the files among `inputs` that supply it.

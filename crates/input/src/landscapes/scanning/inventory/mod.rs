@@ -21,20 +21,20 @@ use std::sync::Arc;
 
 use serde_json::json;
 
-use crate::input::landscapes::deployers::{Definition, DeployerKind, ObjectStore, SourceContext};
-use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
+use crate::landscapes::deployers::{Definition, DeployerKind, ObjectStore, SourceContext};
+use crate::landscapes::error::RenderError;
+use crate::landscapes::files::content::{
     contains_gardener_objects, has_gardener_name, has_gardener_values, is_component,
     parse_documents, refers_to_gardener_kind,
 };
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
-use crate::input::landscapes::scanning::summary::{FileSummary, WrittenObject};
-use crate::input::landscapes::scanning::values_files::ValuesFile;
-use crate::input::repository::{FileTree, is_manifest_name, is_within, list_parents, split_path};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::landscapes::scanning::charts::{Chart, ChartIndex};
+use crate::landscapes::scanning::summary::{FileSummary, WrittenObject};
+use crate::landscapes::scanning::values_files::ValuesFile;
+use crate::repository::{FileTree, is_manifest_name, is_within, list_parents, split_path};
 
 pub(crate) use scan::Scanner;
 pub(crate) use suppliers::{FollowedReferences, ReferencedNames, Suppliers, list_referenced_names};

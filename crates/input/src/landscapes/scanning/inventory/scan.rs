@@ -3,18 +3,19 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
+use cpcap_analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use cpcap_base::config::file::HelmRelease;
+
 use super::survey::{Findings, Survey, survey_charts, survey_kustomizations};
 use super::{PROGRAM_EXTENSIONS, SourceInventory, is_text_template};
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::{Definition, SourceContext};
-use crate::input::landscapes::rendering::archives::is_archive;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::requirements::CHART_FILE;
-use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
-use crate::input::landscapes::scanning::summary::{FileSummary, SummaryCache};
-use crate::input::repository::{FileTree, Origin, is_manifest_name, is_within, split_path};
+use crate::landscapes::deployers::{Definition, SourceContext};
+use crate::landscapes::rendering::archives::is_archive;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::rendering::requirements::CHART_FILE;
+use crate::landscapes::scanning::charts::{Chart, ChartIndex};
+use crate::landscapes::scanning::summary::{FileSummary, SummaryCache};
+use crate::repository::{FileTree, Origin, is_manifest_name, is_within, split_path};
 
 /// What is the same for the inventories of all revisions.
 #[derive(Clone, Copy)]

@@ -5,20 +5,20 @@
 
 use std::collections::BTreeSet;
 
+use cpcap_analysis::landscape::{InputFile, parse_files};
+use cpcap_analysis::neighbors::object::{CONFIG_MAP, SECRET, list_objects};
+use cpcap_analysis::neighbors::references::{list_targets, may_be_deployed_as};
+use cpcap_base::source::Sources;
 use serde_json::Value;
 
 use super::SourceInventory;
 use super::survey::list_values;
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, list_objects};
-use crate::analysis::neighbors::references::{list_targets, may_be_deployed_as};
-use crate::base::source::Sources;
-use crate::input::landscapes::deployers::{Definition, SourceContext};
-use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::files::hunks::{contains_word, words};
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::repository::{FileTree, Origin};
+use crate::landscapes::deployers::{Definition, SourceContext};
+use crate::landscapes::files::content::{parse_documents, string_at};
+use crate::landscapes::files::hunks::{contains_word, words};
+use crate::landscapes::rendering::queries::RenderQueries;
+use crate::landscapes::scanning::charts::Chart;
+use crate::repository::{FileTree, Origin};
 
 /// The kind and name of each object that a Shoot or a binding refers to.
 pub(crate) type ReferencedNames = BTreeSet<(&'static str, String)>;

@@ -9,16 +9,16 @@ mod table;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
-use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId};
-use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::spelling::differs_by_one_typo;
-use crate::base::source::{FileId, Place};
-use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
-use crate::linter::rules::namespaced::overridden_field;
-use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::yaml::syntax_error;
+use crate::rules::namespaced::invalid_overrides::InvalidOverrides;
+use crate::rules::namespaced::overridden_field;
+use crate::rules::schema::wrong_type;
+use crate::rules::yaml::syntax_error;
+use cpcap_analysis::landscape::{DecodedObject, ParsedFile};
+use cpcap_base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId};
+use cpcap_base::model::object::ObjectKind;
+use cpcap_base::model::path::{FieldPath, PathStep};
+use cpcap_base::model::spelling::differs_by_one_typo;
+use cpcap_base::source::{FileId, Place};
 use table::{CAUSES, CauseRelation};
 
 /// Maximum number of edit distance comparisons per object.
@@ -29,7 +29,7 @@ type Files<'f, 's> = BTreeMap<FileId, &'f ParsedFile<'s>>;
 
 /// Sets each finding's cause to the closest error of the most certain matching rule. `files` must
 /// include every file that the findings point into.
-pub(crate) fn link_by_rule_pairs<'f, 's: 'f>(
+pub fn link_by_rule_pairs<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,

@@ -1,7 +1,7 @@
 //! Which errors cause which others, where no repair can show it: the cause is a missing or
 //! unusable value, and nothing in the input says what was meant.
 
-use crate::linter::rules::{
+use crate::rules::{
     Rule, capability, change, cloudprofile, lifecycle, namespaced, provider, shoot,
 };
 

@@ -1,14 +1,16 @@
 //! Describes how a new machine type differs from its relatives.
 
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_analysis::messages::{image_version, join_with_and, pluralize, quoted};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::message::Message;
+use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::flavor_map::families::{MachineResult, has_gpus};
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use cpcap_gardener::node_setup::{ACCELERATED_NETWORKING, NodeField};
+
 use super::FamilyComparison;
 use super::relatives::{Relation, Relatives};
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::{group_by_key, image_version, join_with_and, pluralize, quoted};
-use crate::base::message::Message;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::flavor_map::families::{MachineResult, has_gpus};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
-use crate::gardener::node_setup::{ACCELERATED_NETWORKING, NodeField};
 
 impl<'c, 't> FamilyComparison<'c, 't> {
     /// Returns a relative that gets the most common result.

@@ -3,19 +3,19 @@ mod relatives;
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::messages::group_by_key;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::path::FieldPath;
-use crate::base::model::time::Time;
-use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{ARCHITECTURE, CapabilityRow};
-use crate::gardener::flavor_map::families::{Families, MachineResult};
-use crate::gardener::hardware::{Authority, HardwareIndex};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
-use crate::gardener::node_setup::{BootDisk, NodeField};
-use crate::linter::rules::FindingBuilder;
+use crate::rules::FindingBuilder;
+use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::time::Time;
+use cpcap_base::sort::StableSort as _;
+use cpcap_gardener::capability::{ARCHITECTURE, CapabilityRow};
+use cpcap_gardener::flavor_map::families::{Families, MachineResult};
+use cpcap_gardener::hardware::{Authority, HardwareIndex};
+use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType, MachineClassId, Matcher};
+use cpcap_gardener::node_setup::{BootDisk, NodeField};
 use relatives::{Relation, Relatives};
 
 rule! {
@@ -50,7 +50,7 @@ struct FamilyComparison<'c, 't> {
 }
 
 /// Checks the `added` machine types that the manifest, `written`, defines.
-pub(crate) fn check(
+pub fn check(
     profile: &EffectiveProfile<'_>,
     written: &CloudProfile<'_>,
     added: &HashSet<&str>,

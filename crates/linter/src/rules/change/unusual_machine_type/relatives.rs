@@ -1,9 +1,10 @@
 //! Finds the existing machine types that a new one should resemble.
 
+use cpcap_gardener::flavor_map::families::{Kinship, has_gpus};
+use cpcap_gardener::matching::IndexedMachineType;
+use cpcap_gardener::provider::machine_names::MachineName;
+
 use super::FamilyComparison;
-use crate::gardener::flavor_map::families::{Kinship, has_gpus};
-use crate::gardener::matching::IndexedMachineType;
-use crate::gardener::provider::machine_names::MachineName;
 
 /// Machine types that a new one is compared with.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]

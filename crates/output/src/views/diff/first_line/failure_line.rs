@@ -1,15 +1,16 @@
 //! The first line of a check that fails: the most important effect, and its cause.
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::config::risk::RiskKind;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::limit::Limit;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_compare::impact::name_machine_types;
+use cpcap_compare::verdict::{Category, FailureKind, FailureScope, RecordedGap};
+
 use super::CheckOutcome;
 use super::wording::Wordings;
-use crate::analysis::messages::pluralize;
-use crate::base::config::risk::RiskKind;
-use crate::base::coverage::CoverageGap;
-use crate::base::limit::Limit;
-use crate::base::model::object::ObjectKind;
-use crate::compare::impact::name_machine_types;
-use crate::compare::verdict::{Category, FailureKind, FailureScope, RecordedGap};
-use crate::output::views::diff::{
+use crate::views::diff::{
     EntryMarker, ReportEntry, describe_entry, describe_gaps, describe_harm, describe_release,
     list_shoot_names, shorten_path,
 };

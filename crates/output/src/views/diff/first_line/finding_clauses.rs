@@ -1,5 +1,12 @@
 //! The clauses of the first line for each statement about a change that does not fail.
 
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::limit::Limit;
+use cpcap_compare::impact::{ReleaseEffect, ReleaseEffectKind};
+use cpcap_compare::plan::{NodeTotals, SideEffect};
+use cpcap_compare::verdict::{Category, LikelyMistake, ReleaseScope, Statement, Summary};
+use cpcap_gardener::flavor_map::losses::Loss;
+
 use super::CheckOutcome;
 use super::clause::{ClauseKind, Clauses, Topic};
 use super::failure_line::describe_consequence;
@@ -7,13 +14,7 @@ use super::gap_clauses::add_gaps;
 use super::profile_edits::{describe_moves, list_type_wordings};
 use super::shoot_edits::describe_draining;
 use super::wording::Wordings;
-use crate::analysis::messages::{join_with_and, pluralize};
-use crate::base::limit::Limit;
-use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind};
-use crate::compare::plan::{NodeTotals, SideEffect};
-use crate::compare::verdict::{Category, LikelyMistake, ReleaseScope, Statement, Summary};
-use crate::gardener::flavor_map::losses::Loss;
-use crate::output::views::diff::{
+use crate::views::diff::{
     describe_harm, describe_node_counts, describe_release, describe_totals, describe_updates,
     list_release_effects, list_shoot_names, name_owners, shorten_path,
 };

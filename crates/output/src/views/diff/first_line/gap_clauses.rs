@@ -2,6 +2,10 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::model::object::ObjectKind;
+use cpcap_compare::verdict::{GapSubject, RecordedGap, ShootEdit, Statement, Summary};
+
 use super::CheckOutcome;
 use super::clause::{Clause, Clauses, Topic};
 use super::profile_edits::describe_removal;
@@ -10,10 +14,7 @@ use super::routine_clauses::{
 };
 use super::shoot_edits::{describe_neighbors, describe_reviews};
 use super::wording::Wordings;
-use crate::base::coverage::CoverageGap;
-use crate::base::model::object::ObjectKind;
-use crate::compare::verdict::{GapSubject, RecordedGap, ShootEdit, Statement, Summary};
-use crate::output::views::diff::{list_gap_wordings, name_owners};
+use crate::views::diff::{list_gap_wordings, name_owners};
 
 /// Adds one clause for each kind of gap, and for each edit to review.
 pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut Clauses) {

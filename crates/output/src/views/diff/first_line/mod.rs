@@ -12,8 +12,8 @@ mod shoot_edits;
 mod wording;
 
 use super::ReportStatus;
-use crate::compare::verdict::{Assessment, Category, Verdict};
 use clause::Lead;
+use cpcap_compare::verdict::{Assessment, Category, Verdict};
 use failure_line::describe_failure;
 use passing_line::{describe_gap, describe_pass};
 

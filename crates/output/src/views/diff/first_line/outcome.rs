@@ -1,8 +1,9 @@
 //! What the first line of `check` or `diff` is made from.
 
+use cpcap_compare::verdict::{Failures, Summary};
+
 use super::wording::Room;
-use crate::compare::verdict::{Failures, Summary};
-use crate::output::views::diff::{ReportEntry, ReportStatus};
+use crate::views::diff::{ReportEntry, ReportStatus};
 
 /// The result of a check in one or more landscapes.
 #[derive(Clone, Copy)]

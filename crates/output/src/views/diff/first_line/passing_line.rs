@@ -1,15 +1,16 @@
 //! The first line of a check that passes: its most important clause, and a count of the others.
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::coverage::CoverageGap;
+use cpcap_base::diagnostic::DiagnosticKind;
+use cpcap_compare::verdict::{Category, EditKey};
+use cpcap_linter::rules::find_diagnostic_kind;
+
 use super::CheckOutcome;
 use super::clause::{Clause, ClauseKind, Lead, Topic};
 use super::finding_clauses::list_clauses;
 use super::routine_clauses::{add_routine_edits, describe_routine_edits};
-use crate::analysis::messages::pluralize;
-use crate::base::coverage::CoverageGap;
-use crate::base::diagnostic::DiagnosticKind;
-use crate::compare::verdict::{Category, EditKey};
-use crate::linter::rules::find_diagnostic_kind;
-use crate::output::views::diff::{ReportEntry, ReportStatus, describe_gaps};
+use crate::views::diff::{ReportEntry, ReportStatus, describe_gaps};
 
 /// Continues `Passed`, `Accepted` or `Risky`.
 pub(super) fn describe_pass(outcome: CheckOutcome<'_>, lead: Lead) -> String {

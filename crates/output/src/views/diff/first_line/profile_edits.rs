@@ -1,15 +1,16 @@
 //! The clauses of the first line that say what an edit to a profile does.
 
+use cpcap_analysis::messages::machine_types::MachineTypeList;
+use cpcap_analysis::messages::{join_truncated, join_with_and, pluralize, quoted};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::revisions::Revisions;
+use cpcap_compare::impact::{FlavorEffect, ImpactEntryKind};
+use cpcap_compare::plan::ChangeState;
+use cpcap_compare::verdict::{EditScope, EditedProfiles, ProfileEdit, Summary};
+
 use super::wording::Wordings;
-use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::{join_truncated, join_with_and, pluralize, quoted};
-use crate::base::grouping::group_by_key;
-use crate::base::model::lifecycle::Classification;
-use crate::base::revisions::Revisions;
-use crate::compare::impact::{FlavorEffect, ImpactEntryKind};
-use crate::compare::plan::ChangeState;
-use crate::compare::verdict::{EditScope, EditedProfiles, ProfileEdit, Summary};
-use crate::output::views::diff::{
+use crate::views::diff::{
     collect_distinct, describe_flavor_effect, describe_reclassification, format_transition,
     name_owners, shorten_path,
 };

@@ -1,14 +1,15 @@
 //! The clauses of the first line about edits and updates that harm nothing.
 
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::coverage::CoverageGap;
+use cpcap_compare::verdict::{EditedShoot, EventKind, ShootId, Summary};
+
 use super::CheckOutcome;
 use super::clause::{Clauses, Topic};
 use super::profile_edits::describe_profiles;
 use super::shoot_edits::describe_shoots;
 use super::wording::Wordings;
-use crate::analysis::messages::{join_with_and, pluralize};
-use crate::base::coverage::CoverageGap;
-use crate::compare::verdict::{EditedShoot, EventKind, ShootId, Summary};
-use crate::output::views::diff::{describe_restarts, describe_updates};
+use crate::views::diff::{describe_restarts, describe_updates};
 
 /// More landscapes are counted instead of named.
 const MAX_LANDSCAPES: usize = 3;

@@ -3,19 +3,20 @@
 use std::cmp::{Reverse, min_by_key};
 use std::collections::BTreeMap;
 
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::edit_path::EditPath;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::secrets::ManifestValue;
+use cpcap_base::sort::StableSort as _;
+use cpcap_compare::impact::{ImpactEntryKind, VersionStep};
+use cpcap_compare::plan::NodeTotals;
+use cpcap_compare::verdict::{EditedNeighbor, EditedShoot, ShootEdit};
 use serde_json::Value;
 
 use super::wording::Wordings;
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::analysis::neighbors::references::ShootReference;
-use crate::base::model::edit_path::EditPath;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ManifestValue;
-use crate::base::sort::StableSort as _;
-use crate::compare::impact::{ImpactEntryKind, VersionStep};
-use crate::compare::plan::NodeTotals;
-use crate::compare::verdict::{EditedNeighbor, EditedShoot, ShootEdit};
-use crate::output::views::diff::{collect_distinct, describe_node_counts, list_shoot_names};
+use crate::views::diff::{collect_distinct, describe_node_counts, list_shoot_names};
 
 /// Further edits of a Shoot are only counted.
 const MAX_EDITS: usize = 2;

@@ -1,7 +1,7 @@
 //! Describes why something happens to the nodes of a pool.
 
-use crate::compare::plan::{PlannedPool, ShootEvent};
-use crate::gardener::nodes::{CauseKind, NodeCause, NodeEffect};
+use cpcap_compare::plan::{PlannedPool, ShootEvent};
+use cpcap_gardener::nodes::{CauseKind, NodeCause, NodeEffect};
 
 pub(super) fn describe_cause(cause: &NodeCause, pool: PlannedPool<'_>) -> String {
     let field = if cause.is_in_profile && !matches!(cause.kind, CauseKind::Resolved { .. }) {

@@ -1,14 +1,16 @@
 //! Describes what happens to the nodes of a pool, and when.
 
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
-use crate::base::model::cron::Recurrence;
-use crate::base::revisions::Revisions;
-use crate::compare::plan::{
+use cpcap_analysis::messages::{join_with_and, pluralize};
+use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::cron::Recurrence;
+use cpcap_base::revisions::Revisions;
+use cpcap_compare::plan::{
     DeletionOutcome, NodeTotals, PlannedPool, RemovedPoolName, ShootEvent, ShootPlan,
 };
-use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
-use crate::output::views::diff::EntryMarker;
-use crate::output::views::diff::siblings::collect_distinct;
+use cpcap_gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
+
+use crate::views::diff::EntryMarker;
+use crate::views::diff::siblings::collect_distinct;
 
 const MAX_NAMED_SHOOTS: usize = 3;
 

@@ -1,14 +1,15 @@
 //! Describes a hibernation, or a change of its schedule.
 
+use cpcap_analysis::messages::pluralize;
+use cpcap_compare::plan::PlannedHibernation;
+use cpcap_compare::verdict::Category;
+use cpcap_gardener::nodes::{Hibernation, HibernationKind, NodeRange, WakeUp};
+
 use super::NodeEntry;
 use super::effects::describe_recurrence;
-use crate::analysis::messages::pluralize;
-use crate::compare::plan::PlannedHibernation;
-use crate::compare::verdict::Category;
-use crate::gardener::nodes::{Hibernation, HibernationKind, NodeRange, WakeUp};
-use crate::output::views::diff::context::ReportContext;
-use crate::output::views::diff::messages::object_name;
-use crate::output::views::diff::{EntryMarker, ReportEntry};
+use crate::views::diff::context::ReportContext;
+use crate::views::diff::messages::object_name;
+use crate::views::diff::{EntryMarker, ReportEntry};
 
 /// Describes the same hibernation of one or more Shoots.
 pub(super) fn describe_hibernation<'a>(

@@ -1,29 +1,12 @@
 //! The node plan in the JSON output of `check` and `diff`.
 
+use cpcap_base::source::Sources;
+use cpcap_compare::plan::{NodePlan, PlannedPool};
+use cpcap_gardener::nodes::{NodeAction, NodeRange, NodeTiming, SurgeShortfall};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::causes::describe_cause;
-use crate::analysis::messages::codes::codes;
-use crate::base::source::Sources;
-use crate::compare::plan::{NodePlan, PlannedPool};
-use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, SurgeShortfall};
-
-codes!(NodeAction {
-    Self::Create => "create",
-    Self::Delete => "delete",
-    Self::Roll => "roll",
-    Self::InPlace => "inPlace",
-    Self::None => "none",
-    Self::Unknown => "unknown",
-});
-
-codes!(NodeTiming {
-    Self::Immediate => "immediate",
-    Self::NextApply => "nextApply",
-    Self::NextReconciliation => "nextReconciliation",
-    Self::MaintenanceWindow => "maintenanceWindow",
-});
 
 /// What a change does to the nodes of a worker pool.
 #[derive(Clone, Debug, Serialize, JsonSchema)]

@@ -8,18 +8,19 @@ mod risks;
 
 use std::collections::HashSet;
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::pluralize;
+use cpcap_base::finding::Finding;
+use cpcap_base::source::Place;
+use cpcap_compare::plan::{NodeStep, PlannedPool, ShootPlan, count_shoots};
+use cpcap_compare::verdict::{AssessedItem, AssessedNodeRisk, Category, EditKey};
+use cpcap_gardener::nodes::{CauseKind, NodeAction, NodeCause};
+
 use super::affected::AffectedShoot;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_name;
 use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::pluralize;
-use crate::base::finding::Finding;
-use crate::base::source::Place;
-use crate::compare::plan::{NodeStep, PlannedPool, ShootPlan, count_shoots};
-use crate::compare::verdict::{AssessedItem, AssessedNodeRisk, Category, EditKey};
-use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause};
 
 use causes::describe_cause;
 use effects::{

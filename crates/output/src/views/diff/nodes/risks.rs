@@ -1,24 +1,25 @@
 //! Describes the risks of the node plan.
 
+use cpcap_analysis::landscape::DecodedObject;
+use cpcap_analysis::messages::join_with_and;
+use cpcap_base::source::Place;
+use cpcap_compare::plan::{
+    EndangeredShoot, NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan,
+};
+use cpcap_compare::verdict::{AssessedNodeRisk, Category};
+use cpcap_gardener::nodes::{DeletionObstacle, HibernationKind, NodeRange};
+
 use super::causes::describe_cause;
 use super::effects::{
     describe_node_counts, describe_removed_pools, describe_totals, list_shoot_names,
 };
 use super::{NodeEntry, describe_fleet};
-use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::join_with_and;
-use crate::base::source::Place;
-use crate::compare::plan::{
-    EndangeredShoot, NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan,
-};
-use crate::compare::verdict::{AssessedNodeRisk, Category};
-use crate::gardener::nodes::{DeletionObstacle, HibernationKind, NodeRange};
-use crate::output::views::diff::context::ReportContext;
-use crate::output::views::diff::messages::object_name;
-use crate::output::views::diff::risks::describe_acceptance;
-use crate::output::views::diff::{EntryMarker, ReportEntry};
+use crate::views::diff::context::ReportContext;
+use crate::views::diff::messages::object_name;
+use crate::views::diff::risks::describe_acceptance;
+use crate::views::diff::{EntryMarker, ReportEntry};
 
-pub(in crate::output::views::diff) fn describe_risk<'a>(
+pub(in crate::views::diff) fn describe_risk<'a>(
     context: ReportContext<'_>,
     category: Category,
     assessed: &AssessedNodeRisk<'a>,
@@ -34,7 +35,7 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
 }
 
 /// Names the edit that causes a risk, for the first line of a report.
-pub(in crate::output::views::diff) fn summarize_cause(risk: &NodeRisk<'_>) -> String {
+pub(in crate::views::diff) fn summarize_cause(risk: &NodeRisk<'_>) -> String {
     match risk {
         NodeRisk::RenamedShoot { created, .. } => {
             format!(

@@ -1,19 +1,17 @@
 //! The JSON output of `match --bastion`.
 
+use cpcap_analysis::messages::bastion as describe;
+use cpcap_gardener::matching::{
+    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
+    VersionExclusion, machine_exclusions,
+};
+use cpcap_ops::match_::MappedResult;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{JsonArtifact, convert_artifact};
-use crate::analysis::messages::bastion as describe;
-use crate::gardener::matching::{
-    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
-    VersionExclusion, machine_exclusions,
-};
-use crate::ops::match_::MappedResult;
-use crate::output::views::match_::MatchDisplayOptions;
-use crate::output::views::match_::bastion::{
-    candidate_versions, is_incompatible, unavailable_regions,
-};
+use crate::views::match_::MatchDisplayOptions;
+use crate::views::match_::bastion::{candidate_versions, is_incompatible, unavailable_regions};
 
 /// The selection for a bastion. Fields that could not be determined are omitted.
 #[derive(Debug, Serialize, JsonSchema)]

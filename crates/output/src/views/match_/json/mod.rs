@@ -5,24 +5,24 @@ mod bastion;
 use std::collections::BTreeMap;
 use std::io;
 
+use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::profile_errors::{AnswerKind, UnknownAnswer};
+use cpcap_base::model::time::Time;
+use cpcap_gardener::capability::{self, CapabilityRow, EliminationStep, FlavorSelection};
+use cpcap_gardener::flavor_map::kubelets::KubeletRestriction;
+use cpcap_gardener::matching::{
+    CapabilityComparison, ComparedValues, DefaultFault, DefaultImageVersion, ImageAnswer,
+    MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
+};
+use cpcap_gardener::provider::lookup::{InRegions, NoArtifact};
+use cpcap_ops::match_::MappedResult;
+use cpcap_ops::table::MachineTypeDetails;
 use schemars::JsonSchema;
 use serde::ser::SerializeSeq as _;
 use serde::{Serialize, Serializer};
 
-use crate::analysis::messages::artifacts;
-use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
-use crate::base::model::time::Time;
-use crate::gardener::capability::{self, CapabilityRow, EliminationStep, FlavorSelection};
-use crate::gardener::flavor_map::kubelets::KubeletRestriction;
-use crate::gardener::matching::{
-    CapabilityComparison, ComparedValues, DefaultFault, DefaultImageVersion, ImageAnswer,
-    MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
-};
-use crate::gardener::provider::lookup::{InRegions, NoArtifact};
-use crate::ops::match_::MappedResult;
-use crate::ops::table::MachineTypeDetails;
-use crate::output::views::match_::artifacts::{find_fallback, look_up_artifacts};
-use crate::output::views::match_::{MatchDisplayOptions, messages, regions};
+use crate::views::match_::artifacts::{find_fallback, look_up_artifacts};
+use crate::views::match_::{MatchDisplayOptions, messages, regions};
 
 use bastion::JsonBastion;
 
@@ -32,7 +32,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 /// The output of `cpcap match --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct MatchReport<'a> {
+pub struct MatchReport<'a> {
     /// The version of this format.
     schema_version: u32,
     /// The reference time for classifications, in RFC 3339 format.
@@ -308,10 +308,10 @@ struct Gets<'a> {
 }
 
 /// Passes the view of each profile in turn.
-pub(crate) type ProfileViews<'p> = &'p dyn Fn(&mut dyn FnMut(&MappedResult<'_>));
+pub type ProfileViews<'p> = &'p dyn Fn(&mut dyn FnMut(&MappedResult<'_>));
 
 /// Writes a [`MatchReport`] while only one profile is in memory.
-pub(crate) fn write_json(
+pub fn write_json(
     views: ProfileViews<'_>,
     is_compatible: bool,
     now: Time,
@@ -332,7 +332,7 @@ pub(crate) fn write_json(
         fits: is_compatible,
         profiles: StreamedProfiles(views, options),
     };
-    crate::output::json::write(&report, out)
+    crate::json::write(&report, out)
 }
 
 struct StreamedProfiles<'p>(ProfileViews<'p>, MatchDisplayOptions);

@@ -1,14 +1,14 @@
 //! STACKIT's extension that restricts access to a Shoot's API server.
 
 use super::{find_config, warn_about_reconciliation};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::extensions::Extension;
-use crate::gardener::shoot::validation::extensions::decoding::Reaction::{Accept, Deny};
-use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::CIDR;
-use crate::gardener::shoot::validation::violation::Remedy;
-use crate::gardener::shoot::validation::violation::ViolationKind::Unsupported;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::extensions::Extension;
+use crate::shoot::validation::extensions::decoding::Reaction::{Accept, Deny};
+use crate::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::CIDR;
+use crate::shoot::validation::violation::Remedy;
+use crate::shoot::validation::violation::ViolationKind::Unsupported;
 
 const SECTION: ConfigSection = ConfigSection::Addon("ExtensionSpec");
 

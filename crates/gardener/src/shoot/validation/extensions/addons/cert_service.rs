@@ -4,20 +4,20 @@ use std::net::IpAddr;
 
 use super::resources::ResourceIndex;
 use super::{find_config, warn_about_reconciliation};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::extensions::Extension;
-use crate::gardener::shoot::validation::extensions::decoding::Reaction::FailLater;
-use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::extensions::Extension;
+use crate::shoot::validation::extensions::decoding::Reaction::FailLater;
+use crate::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{
     DNS_SUBDOMAIN, EMAIL_ADDRESS, ISSUER_URL, StringFormat, is_alphanumeric_or,
 };
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use crate::shoot::validation::table::FieldRequirement::{
     Custom, Filled, Format, NotEmpty, Number, Unique,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::AtLeast;
-use crate::gardener::shoot::validation::table::{CheckRow, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Malformed};
+use crate::shoot::validation::table::ValueBounds::AtLeast;
+use crate::shoot::validation::table::{CheckRow, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Malformed};
 
 const SECTION: ConfigSection = ConfigSection::Addon("CertConfig");
 

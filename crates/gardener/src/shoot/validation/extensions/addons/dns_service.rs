@@ -1,20 +1,21 @@
 //! The webhooks of the DNS service.
 
+use cpcap_base::finding::ErrorType::Invalid;
+use cpcap_base::model::path::FieldPath;
+use cpcap_base::model::schema::extensions::shoot_dns_service::PROVIDER_TYPES;
+use cpcap_base::yaml::NodeValue;
+
 use super::dns_sync::{DNS_SERVICE, SYNC_FIELD, credentials_name, is_synced, wants_sync};
 use super::find_config;
 use super::resources::ResourceIndex;
-use crate::base::finding::ErrorType::Invalid;
-use crate::base::model::path::FieldPath;
-use crate::base::model::schema::extensions::shoot_dns_service::PROVIDER_TYPES;
-use crate::base::yaml::NodeValue;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::extensions::Extension;
-use crate::gardener::shoot::validation::extensions::decoding::Reaction::{
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::extensions::Extension;
+use crate::shoot::validation::extensions::decoding::Reaction::{
     Accept, Deny, FailLater, MutatorDenies,
 };
-use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Missing};
+use crate::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Missing};
 
 /// The decoder of the validating webhook.
 const DECODER: ConfigDecoder = ConfigDecoder {

@@ -1,8 +1,8 @@
 //! The mutator of the DNS service, which rebuilds its providers from `spec.dns.providers`.
 
 use super::{find_entry, is_enabled};
-use crate::gardener::shoot::validation::context::ShootSections;
-use crate::gardener::shoot::validation::field::ShootField;
+use crate::shoot::validation::context::ShootSections;
+use crate::shoot::validation::field::ShootField;
 
 pub(super) const DNS_SERVICE: &str = "shoot-dns-service";
 pub(super) const SYNC_FIELD: &str = "syncProvidersFromShootSpecDNS";

@@ -11,9 +11,9 @@ mod resources;
 
 use super::Extension;
 use super::decoding::{ConfigSection, RECONCILIATION_FAILS};
-use crate::gardener::shoot::validation::context::{ShootSections, ValidationContext};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::violation::ValidationPhase;
+use crate::shoot::validation::context::{ShootSections, ValidationContext};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::violation::ValidationPhase;
 
 pub(super) static ADDONS: &[&Extension] = &[
     &acl::EXTENSION,
@@ -25,18 +25,18 @@ pub(super) static ADDONS: &[&Extension] = &[
 ];
 
 impl Extension {
-    pub(crate) fn addons() -> impl Iterator<Item = &'static Self> {
+    pub fn addons() -> impl Iterator<Item = &'static Self> {
         ADDONS.iter().copied()
     }
 
     /// Finds an add-on by the `type` of an entry of `spec.extensions`.
-    pub(crate) fn find_addon(name: &str) -> Option<(&'static Self, ConfigSection)> {
+    pub fn find_addon(name: &str) -> Option<(&'static Self, ConfigSection)> {
         let addon = Self::addons().find(|addon| addon.name == name)?;
         Some((addon, addon.sections().next()?))
     }
 }
 
-pub(in crate::gardener::shoot::validation) fn run_addons(context: &ValidationContext<'_, '_>) {
+pub(in crate::shoot::validation) fn run_addons(context: &ValidationContext<'_, '_>) {
     let collector = context.collector;
     // Without provider rules, no extension is assumed to be installed.
     if context.request.provider.is_none()

@@ -1,20 +1,17 @@
 //! The webhook of the egress filter.
 
+use cpcap_base::finding::ErrorType::Invalid;
+
 use super::find_config;
-use crate::base::finding::ErrorType::Invalid;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::extensions::Extension;
-use crate::gardener::shoot::validation::extensions::decoding::Reaction::{Accept, Deny};
-use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{CIDR, DNS_LABEL, StringFormat};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
-    Custom, EmptyOr, Format, NotEmpty, OneOf,
-};
-use crate::gardener::shoot::validation::table::{CheckRow, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{
-    Conflict, Disallowed, OutOfRange,
-};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::extensions::Extension;
+use crate::shoot::validation::extensions::decoding::Reaction::{Accept, Deny};
+use crate::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{CIDR, DNS_LABEL, StringFormat};
+use crate::shoot::validation::table::FieldRequirement::{Custom, EmptyOr, Format, NotEmpty, OneOf};
+use crate::shoot::validation::table::{CheckRow, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Disallowed, OutOfRange};
 
 const SECTION: ConfigSection = ConfigSection::Addon("Configuration");
 const MAX_STATIC_FILTERS: usize = 50_000;

@@ -2,26 +2,26 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::finding::ErrorType::{Required, TooLong};
+use cpcap_base::model::duration::Duration;
+use cpcap_base::model::quantity::Quantity;
+use cpcap_base::model::url::GoUrl;
 use sha2::{Digest, Sha256};
 
 use super::resources::ResourceIndex;
 use super::{find_config, find_old_entry, is_enabled};
-use crate::base::finding::ErrorType::{Required, TooLong};
-use crate::base::model::duration::Duration;
-use crate::base::model::quantity::Quantity;
-use crate::base::model::url::GoUrl;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::extensions::Extension;
-use crate::gardener::shoot::validation::extensions::decoding::Reaction::{Deny, Fail};
-use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{DNS_LABEL, DNS_SUBDOMAIN, StringFormat};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::extensions::Extension;
+use crate::shoot::validation::extensions::decoding::Reaction::{Deny, Fail};
+use crate::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{DNS_LABEL, DNS_SUBDOMAIN, StringFormat};
+use crate::shoot::validation::table::FieldRequirement::{
     Amount, Custom, Format, NotEmpty, Period, Unique,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::{Above, AtLeast};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{
+use crate::shoot::validation::table::ValueBounds::{Above, AtLeast};
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::{
     Conflict, Immutable, OutOfRange, UndecodableConfig,
 };
 

@@ -1,22 +1,20 @@
 //! The webhook that checks mirrors of container registries.
 
+use cpcap_base::finding::ErrorType::Required;
 use percent_encoding::percent_decode_str;
 
 use super::registry_cache::{self, UPSTREAM, index_by_upstream, parse_url_path};
 use super::resources::ResourceIndex;
 use super::{find_config, receives_request};
-use crate::base::finding::ErrorType::Required;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::extensions::Extension;
-use crate::gardener::shoot::validation::extensions::decoding::Reaction::{Deny, Fail};
-use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
-use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
-use crate::gardener::shoot::validation::formats::StringFormat;
-use crate::gardener::shoot::validation::table::FieldRequirement::{
-    Custom, Format, NotEmpty, OneOf, Unique,
-};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Duplicate, Missing};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::extensions::Extension;
+use crate::shoot::validation::extensions::decoding::Reaction::{Deny, Fail};
+use crate::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
+use crate::shoot::validation::field::{SeenValues, ShootField};
+use crate::shoot::validation::formats::StringFormat;
+use crate::shoot::validation::table::FieldRequirement::{Custom, Format, NotEmpty, OneOf, Unique};
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Duplicate, Missing};
 
 const SECTION: ConfigSection = ConfigSection::Addon("MirrorConfig");
 

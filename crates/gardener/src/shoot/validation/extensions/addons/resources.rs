@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 
 use super::dns_sync::deletes_resource;
-use crate::gardener::shoot::validation::context::{ShootSections, ValidationContext};
-use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Missing};
+use crate::shoot::validation::context::{ShootSections, ValidationContext};
+use crate::shoot::validation::field::{ShootField, ViolationHandle};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Missing};
 
 pub(super) struct ResourceIndex<'c, 'a> {
     shoot: &'c ShootSections<'a>,

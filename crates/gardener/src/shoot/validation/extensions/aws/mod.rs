@@ -2,22 +2,21 @@
 
 mod worker;
 
+use cpcap_base::finding::ErrorType::Invalid;
+
 use super::Extension;
 use super::decoding::Reaction::{Accept, Fail, MutatorDenies};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs, find_missing_header};
 use super::shared::{self, run_checks};
-use crate::base::finding::ErrorType::Invalid;
-use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
-use crate::gardener::shoot::validation::formats::{
+use crate::shoot::validation::cidr::{CidrField, DisjointRanges};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::{SeenValues, ShootField};
+use crate::shoot::validation::formats::{
     DNS_SUBDOMAIN, StringFormat, is_alphanumeric_or, is_lowercase_or,
 };
-use crate::gardener::shoot::validation::table::FieldRequirement::{
-    Custom, EmptyOr, Filled, Format, Unique,
-};
-use crate::gardener::shoot::validation::table::{CheckRow, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{
+use crate::shoot::validation::table::FieldRequirement::{Custom, EmptyOr, Filled, Format, Unique};
+use crate::shoot::validation::table::{CheckRow, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{
     Conflict, Disallowed, Immutable, Network,
 };
 

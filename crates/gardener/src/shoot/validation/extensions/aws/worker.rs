@@ -2,17 +2,18 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid};
+
 use super::is_id;
-use crate::base::finding::ErrorType::{Forbidden, Invalid};
-use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use crate::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
+use crate::shoot::validation::table::FieldRequirement::{
     Custom, EmptyOr, Filled, Number, OneOf, Unique,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::{Above, AtLeast, Between};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, OutOfRange};
+use crate::shoot::validation::table::ValueBounds::{Above, AtLeast, Between};
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, OutOfRange};
 
 const SNAPSHOT_ID: StringFormat =
     StringFormat("an ID such as `snap-0a1b2c`", |text| is_id(text, "snap-"));

@@ -11,19 +11,19 @@ use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks};
-use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
-use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
-use crate::gardener::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use crate::shoot::validation::cidr::{CidrField, DisjointRanges};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::{SeenValues, ShootField};
+use crate::shoot::validation::formats::{StringFormat, is_alphanumeric_or};
+use crate::shoot::validation::table::FieldRequirement::{
     EmptyOr, Filled, Format, NotEmpty, Number, OneOf,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::Between;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{
+use crate::shoot::validation::table::ValueBounds::Between;
+use crate::shoot::validation::table::{CheckRow, check_rows, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{
     Conflict, Disallowed, Immutable, Missing,
 };
+use cpcap_base::finding::ErrorType::{Forbidden, Invalid, Required};
 use resource_id::ResourceId;
 
 pub(super) static EXTENSION: Extension = Extension {

@@ -1,9 +1,9 @@
 //! Azure resource IDs: `/subscriptions/UUID/resourceGroups/GROUP/providers/NAMESPACE/TYPE/NAME`.
 
 use super::{GROUP_NAME, RESOURCE_NAME};
-use crate::gardener::provider::openstack::is_uuid;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::violation::ViolationKind::Malformed;
+use crate::provider::openstack::is_uuid;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::violation::ViolationKind::Malformed;
 
 pub(super) struct ResourceId<'a> {
     field: ShootField<'a>,

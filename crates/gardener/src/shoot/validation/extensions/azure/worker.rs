@@ -1,14 +1,12 @@
 //! The Azure `WorkerConfig`.
 
 use super::resource_id::ResourceId;
-use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{
-    StringFormat, is_alphanumeric_or, is_lowercase_or,
-};
-use crate::gardener::shoot::validation::table::FieldRequirement::{Custom, Filled, OneOf};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Malformed, Missing};
+use crate::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{StringFormat, is_alphanumeric_or, is_lowercase_or};
+use crate::shoot::validation::table::FieldRequirement::{Custom, Filled, OneOf};
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Malformed, Missing};
 
 const STORAGE_URI: StringFormat =
     StringFormat("a URL such as `https://account.blob.core.windows.net/container`", is_storage_uri);

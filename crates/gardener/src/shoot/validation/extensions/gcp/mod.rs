@@ -2,21 +2,22 @@
 
 mod worker;
 
+use cpcap_base::finding::ErrorType::{Invalid, Required};
+use cpcap_base::model::quantity::Quantity;
+
 use super::Extension;
 use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks, worker_range};
-use crate::base::finding::ErrorType::{Invalid, Required};
-use crate::base::model::quantity::Quantity;
-use crate::gardener::shoot::validation::cidr::CidrField;
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{DNS_LABEL, StringFormat};
-use crate::gardener::shoot::validation::table::FieldRequirement::{Custom, Format, Number, OneOf};
-use crate::gardener::shoot::validation::table::ValueBounds::{Above, Between};
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{
+use crate::shoot::validation::cidr::CidrField;
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{DNS_LABEL, StringFormat};
+use crate::shoot::validation::table::FieldRequirement::{Custom, Format, Number, OneOf};
+use crate::shoot::validation::table::ValueBounds::{Above, Between};
+use crate::shoot::validation::table::{CheckRow, check_rows, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{
     Conflict, Disallowed, Immutable, Missing, OutOfRange,
 };
 

@@ -1,18 +1,17 @@
 //! The GCP `WorkerConfig`.
 
-use crate::base::finding::ErrorType::Forbidden;
-use crate::base::model::path::FieldPath;
-use crate::gardener::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
-use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
-use crate::gardener::shoot::validation::formats::{
-    StringFormat, is_alphanumeric_or, is_lowercase_or,
-};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use cpcap_base::finding::ErrorType::Forbidden;
+use cpcap_base::model::path::FieldPath;
+
+use crate::shoot::validation::extensions::shared::{NODE_TEMPLATE, index_by_name};
+use crate::shoot::validation::field::{SeenValues, ShootField};
+use crate::shoot::validation::formats::{StringFormat, is_alphanumeric_or, is_lowercase_or};
+use crate::shoot::validation::table::FieldRequirement::{
     Custom, Format, NotEmpty, Number, OneOf, Unique,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::Above;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
+use crate::shoot::validation::table::ValueBounds::Above;
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::Conflict;
 
 const MAX_LENGTH: usize = 250;
 const ACCELERATOR: StringFormat =

@@ -2,26 +2,27 @@
 
 mod worker;
 
+use cpcap_base::finding::ErrorType::{Invalid, Required};
+use cpcap_base::release::Behavior;
+use cpcap_base::yaml::NodeValue;
+
 use super::Extension;
 use super::decoding::Reaction::{Deny, Fail};
 use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::existing_network::{forbid_with, require_with};
 use super::shared::{self, run_checks, worker_range};
-use crate::base::finding::ErrorType::{Invalid, Required};
-use crate::base::release::Behavior;
-use crate::base::yaml::NodeValue;
-use crate::gardener::cidr::Cidr;
-use crate::gardener::provider::openstack::shoots;
-use crate::gardener::shoot::validation::cidr::{CidrField, DisjointRanges};
-use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{StringFormat, UUID};
-use crate::gardener::shoot::validation::table::FieldRequirement::{
+use crate::cidr::Cidr;
+use crate::provider::openstack::shoots;
+use crate::shoot::validation::cidr::{CidrField, DisjointRanges};
+use crate::shoot::validation::context::ValidationContext;
+use crate::shoot::validation::field::ShootField;
+use crate::shoot::validation::formats::{StringFormat, UUID};
+use crate::shoot::validation::table::FieldRequirement::{
     Custom, Filled, Format, NotEmpty, Number, OneOf, Unique,
 };
-use crate::gardener::shoot::validation::table::ValueBounds::Between;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Network};
+use crate::shoot::validation::table::ValueBounds::Between;
+use crate::shoot::validation::table::{CheckRow, check_rows, check_section, row};
+use crate::shoot::validation::violation::ViolationKind::{Conflict, Network};
 
 pub(super) static EXTENSION: Extension = Extension {
     name: "openstack",

@@ -2,13 +2,14 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::finding::ErrorType::Invalid;
+
 use super::NAME;
-use crate::base::finding::ErrorType::Invalid;
-use crate::gardener::shoot::validation::extensions::shared::NODE_TEMPLATE;
-use crate::gardener::shoot::validation::field::{SeenValues, ShootField};
-use crate::gardener::shoot::validation::table::FieldRequirement::Filled;
-use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
-use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
+use crate::shoot::validation::extensions::shared::NODE_TEMPLATE;
+use crate::shoot::validation::field::{SeenValues, ShootField};
+use crate::shoot::validation::table::FieldRequirement::Filled;
+use crate::shoot::validation::table::{CheckRow, check_rows, row};
+use crate::shoot::validation::violation::ViolationKind::Conflict;
 
 const WORKER_CONFIG: &[CheckRow] = &[
     NODE_TEMPLATE,

@@ -6,26 +6,26 @@ pub(crate) mod trail;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
+use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::HelmRelease;
+use cpcap_base::revisions::{Revisions, Side};
+use cpcap_base::source::{FileId, InputGap};
 use snapshot::LoaderSnapshot;
 use trail::{JobFocus, TrailRecorder};
 
-use crate::analysis::landscape::InputFile;
-use crate::base::config::file::HelmRelease;
-use crate::base::revisions::{Revisions, Side};
-use crate::base::source::{FileId, InputGap};
-use crate::input::landscapes::error::SourceFailure;
-use crate::input::landscapes::files::inline_files::InlineFiles;
-use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::loading::job_filter::JobFilter;
-use crate::input::landscapes::loading::path_selection::PathSelection;
-use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::rendering::queries::{JobKey, RenderAnswers};
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
-use crate::input::landscapes::scanning::mirrors::ListedReleases;
-use crate::input::landscapes::scanning::summary::SummaryCache;
-use crate::input::landscapes::scanning::values_trials::SampleRelease;
-use crate::input::repository::SkipReason;
+use crate::landscapes::error::SourceFailure;
+use crate::landscapes::files::inline_files::InlineFiles;
+use crate::landscapes::files::outline::DocumentOutline;
+use crate::landscapes::loading::job_filter::JobFilter;
+use crate::landscapes::loading::path_selection::PathSelection;
+use crate::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::landscapes::rendering::queries::{JobKey, RenderAnswers};
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
+use crate::landscapes::scanning::mirrors::ListedReleases;
+use crate::landscapes::scanning::summary::SummaryCache;
+use crate::landscapes::scanning::values_trials::SampleRelease;
+use crate::repository::SkipReason;
 
 /// What has been loaded so far.
 #[derive(Default)]

@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use cpcap_base::source::Sources;
 use ignore::gitignore::Gitignore;
 
 use super::LoaderCache;
-use crate::base::source::Sources;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::rendering::render::RenderOptions;
-use crate::input::repository::FileTree;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::rendering::render::RenderOptions;
+use crate::repository::FileTree;
 
 pub(crate) struct LoaderSnapshot {
     pub head: FileTree,

@@ -3,13 +3,14 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
-use crate::base::source::FileId;
-use crate::base::source::rendering::TextSelector;
-use crate::input::landscapes::deployers::Deployer;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::rendering::render::RenderJob;
+use cpcap_base::source::FileId;
+use cpcap_base::source::rendering::TextSelector;
+
+use crate::landscapes::deployers::Deployer;
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::loading::loader::ManifestLoader;
+use crate::landscapes::loading::loader::cache::LoaderCache;
+use crate::landscapes::rendering::render::RenderJob;
 
 /// Identifies a job of a walk, whatever its values and patches are.
 #[derive(Clone, PartialEq, Eq, Hash)]

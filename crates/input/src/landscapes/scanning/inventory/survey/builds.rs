@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, HashSet};
 
 use super::releases::follow_releases;
 use super::{Survey, UnrenderedSource};
-use crate::input::landscapes::deployers::{Definition, parse_with_implied_objects};
-use crate::input::landscapes::files::content::contains_gardener_objects;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::is_manifest_name;
+use crate::landscapes::deployers::{Definition, parse_with_implied_objects};
+use crate::landscapes::files::content::contains_gardener_objects;
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::kustomize::Kustomization;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::repository::is_manifest_name;
 
 pub(crate) fn survey_kustomizations(surveys: &mut [Survey<'_>]) {
     for survey in &mut *surveys {

@@ -10,18 +10,19 @@ mod standalone;
 use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
+use cpcap_analysis::neighbors::references::find_referenced_kind;
+use cpcap_base::config::file::HelmRelease;
+
 use super::SourceInventory;
-use crate::analysis::neighbors::references::find_referenced_kind;
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::{Definition, SourceContext, parse_with_implied_objects};
-use crate::input::landscapes::files::content::{
+use crate::landscapes::deployers::{Definition, SourceContext, parse_with_implied_objects};
+use crate::landscapes::files::content::{
     contains_gardener_objects, is_documentation, string_at, top_level_value,
 };
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::summary::WrittenObject;
-use crate::input::repository::{FileTree, is_within, join_path, split_path};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::summary::WrittenObject;
+use crate::repository::{FileTree, is_within, join_path, split_path};
 
 pub(super) use builds::survey_kustomizations;
 pub(super) use releases::list_values;

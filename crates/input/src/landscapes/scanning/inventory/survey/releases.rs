@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use super::{Survey, UnrenderedSource};
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::content::has_gardener_values;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::values_files;
-use crate::input::repository::{FileTree, is_within};
+use crate::landscapes::deployers::Definition;
+use crate::landscapes::files::content::has_gardener_values;
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::rendering::render::RenderJob;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::values_files;
+use crate::repository::{FileTree, is_within};
 
 /// One render of a chart that a definition asks for.
 struct Release {

@@ -4,14 +4,15 @@ use std::cell::OnceCell;
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use cpcap_base::config::file::HelmRelease;
+
 use super::releases::follow_releases;
 use super::{Survey, UnrenderedSource};
-use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::landscapes::scanning::inventory::values_files;
-use crate::input::landscapes::scanning::values_files::ValuesFile;
-use crate::input::repository::{is_manifest_name, is_within, join_path};
+use crate::landscapes::files::mentions::Mentions;
+use crate::landscapes::scanning::charts::Chart;
+use crate::landscapes::scanning::inventory::values_files;
+use crate::landscapes::scanning::values_files::ValuesFile;
+use crate::repository::{is_manifest_name, is_within, join_path};
 
 /// Limits the files that are tried with one chart.
 const MAX_TRIALS: usize = 200;

@@ -1,1 +1,0 @@
-//! The harm that the impacts of a comparison do to existing Shoots.
