@@ -2,24 +2,21 @@
 
 use std::process::Command;
 
-use super::{passed, smoke_test};
+use super::{file, passed, smoke_test};
 use crate::common::{Dir, root};
-
-fn install_and_run(dir: &Dir, source: &[&str]) {
-    passed(
-        Command::new(env!("CARGO"))
-            .args(["install", "--locked", "--debug", "--root", "."])
-            .args(source)
-            .env("CARGO_INCREMENTAL", "0")
-            .current_dir(dir.path()),
-    );
-    smoke_test(&dir.path().join("bin/cpcap"));
-}
 
 #[test]
 #[ignore = "builds cpcap again; see `.ci/run installations`"]
 fn installs_from_a_git_url() {
-    install_and_run(&Dir::new(), &["--git", &format!("file://{}", root().display())]);
+    let dir = Dir::new();
+    passed(
+        Command::new(env!("CARGO"))
+            .args(["install", "--locked", "--debug", "--root", ".", "--git"])
+            .arg(format!("file://{}", root().display()))
+            .env("CARGO_INCREMENTAL", "0")
+            .current_dir(dir.path()),
+    );
+    smoke_test(&dir.path().join("bin/cpcap"));
 }
 
 #[test]
@@ -32,11 +29,14 @@ fn installs_from_a_crate() {
             .arg(dir.path())
             .current_dir(root()),
     );
-    let name = concat!("cpcap-", env!("CARGO_PKG_VERSION"));
+    let manual = file("docs/reference/installation.md");
+    let block = manual.split("```sh\n").find(|block| block.starts_with("for crate in")).unwrap();
+    let script = format!("{} --debug --root ..", block.split("\n```").next().unwrap());
     passed(
-        Command::new("tar")
-            .args(["-xzf", &format!("package/{name}.crate")])
-            .current_dir(dir.path()),
+        Command::new("sh")
+            .args(["-ec", &script])
+            .env("CARGO_INCREMENTAL", "0")
+            .current_dir(dir.path().join("package")),
     );
-    install_and_run(&dir, &["--path", name]);
+    smoke_test(&dir.path().join("bin/cpcap"));
 }
