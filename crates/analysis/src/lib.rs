@@ -1,4 +1,7 @@
 //! The objects in the input and the references between them.
+//!
+//! It decodes one revision, finds the profile of each object and the users of each entry, forecasts
+//! maintenance, and traces rendered values to their source files.
 
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 

@@ -1,4 +1,6 @@
 //! Source text, the YAML parser, Gardener API types, findings and settings.
+//!
+//! Every other layer builds on these types. A file is parsed once, and each value keeps its position.
 
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 

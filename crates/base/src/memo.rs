@@ -21,11 +21,13 @@ struct MemoState<K, V> {
     misses: usize,
 }
 
-impl<K: Ord, V: Clone> Memo<K, V> {
-    pub fn new() -> Self {
+impl<K: Ord, V: Clone> Default for Memo<K, V> {
+    fn default() -> Self {
         Self::with_capacity(INITIAL_CAPACITY)
     }
+}
 
+impl<K: Ord, V: Clone> Memo<K, V> {
     /// Stores this many entries before the first hit, which suits small results.
     pub fn with_capacity(capacity: usize) -> Self {
         Self(Mutex::new(MemoState { entries: BTreeMap::new(), capacity, misses: 0 }))
@@ -61,7 +63,7 @@ mod tests {
 
     #[test]
     fn recurring_keys_are_cached_even_after_unique_ones() {
-        let memo = Memo::new();
+        let memo = Memo::default();
         let mut calls = 0;
         for key in (100..200).chain((0..30).cycle().take(3000)) {
             let value = memo.get_or_compute(key, || {

@@ -1,4 +1,7 @@
 //! Gardener's behaviour as pure functions that return typed reasons.
+//!
+//! It defaults, merges, admits and maintains objects as Gardener and its extensions do. Every command
+//! uses these functions, and the higher layers word their results.
 
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 

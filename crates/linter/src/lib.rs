@@ -1,4 +1,6 @@
 //! Lint rules, the lint pipeline and suppressions.
+//!
+//! Each rule is a module in `rules` with a page in `docs/rules`, which is compiled into it.
 
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 

@@ -1,4 +1,6 @@
 //! The computation behind each command, built on analysis and linting.
+//!
+//! A module is named after its command. It returns a typed result, and neither reads nor prints.
 
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 

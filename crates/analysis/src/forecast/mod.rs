@@ -145,9 +145,9 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             image_lookup: OnceLock::new(),
             artifacts: OnceLock::new(),
             boot_index: OnceLock::new(),
-            selections: Memo::new(),
+            selections: Memo::default(),
             transitions: OnceLock::new(),
-            schedules: Memo::new(),
+            schedules: Memo::default(),
         }
     }
 

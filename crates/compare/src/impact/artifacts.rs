@@ -275,7 +275,7 @@ fn group_regional_changes<'a>(
 
 fn format_lookup(lookup: &RegionalLookup<'_>) -> Option<String> {
     let (setup, _) = lookup.as_ref().ok()?;
-    Some(format_fields(&list_setup_fields(&setup)))
+    Some(format_fields(&list_setup_fields(setup)))
 }
 
 fn locate_lookup(revision: &ProfileRevision<'_>, lookup: &RegionalLookup<'_>) -> Option<Place> {

@@ -70,7 +70,7 @@ impl<'f, 'c: 'f, 'a> ProfileForecasts<'f, 'c, 'a> {
         Self {
             comparison,
             forecasters: Revisions::new(old.forecaster(now), new.forecaster(now)),
-            shared: Memo::new(),
+            shared: Memo::default(),
             shares_pools: shoots >= MIN_SHOOTS_TO_SHARE_POOLS,
         }
     }

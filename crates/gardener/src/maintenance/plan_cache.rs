@@ -21,7 +21,7 @@ pub struct PlanCache<'t> {
 impl<'t> PlanCache<'t> {
     #[must_use]
     pub fn new(maintenance: Maintenance<'t, 't, 't>, now: Time) -> Self {
-        Self { maintenance, now, control_planes: Memo::new(), known: Memo::new() }
+        Self { maintenance, now, control_planes: Memo::default(), known: Memo::default() }
     }
 
     /// Returns the planner for the profile.

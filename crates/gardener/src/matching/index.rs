@@ -31,7 +31,7 @@ impl<'a, 't> Matcher<'a, 't> {
             machine_classes,
             usable_members: OnceLock::new(),
             unusable_members: OnceLock::new(),
-            unexpired_members: Memo::new(),
+            unexpired_members: Memo::default(),
             version_classes,
             results: answers,
             worker_results: Vec::new(),

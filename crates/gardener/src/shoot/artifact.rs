@@ -25,7 +25,7 @@ pub struct ImageLookupCache<'o, 'a> {
 impl<'o, 'a> ImageLookupCache<'o, 'a> {
     #[must_use]
     pub fn new(catalog: Catalog<'o, 'a>) -> Self {
-        Self { catalog, failures: Memo::new() }
+        Self { catalog, failures: Memo::default() }
     }
 
     pub fn catalog(&self) -> &Catalog<'o, 'a> {

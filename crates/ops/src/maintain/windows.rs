@@ -55,7 +55,7 @@ impl<'v> FleetSimulator<'v> {
                 &profile.offer,
                 range,
             ),
-            windows: Memo::new(),
+            windows: Memo::default(),
         };
         let forecasts =
             self.profiles.entry(profile.usable.item.object_id()).or_insert_with(prepare);
