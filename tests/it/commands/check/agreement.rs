@@ -264,10 +264,9 @@ fn a_report_counts_the_shoots_that_uses_finds() {
     let dir = Layout::new("plain", "shoots/web.yaml", shoot("m5.large")).commit();
     let output = Dir::new();
     let ran = dir.run(&["report", PROFILE, "--output", output.path().to_str().unwrap()]);
-    let pages = std::fs::read_dir(output.path()).unwrap();
-    let mut pages = pages.filter_map(|page| std::fs::read_to_string(page.unwrap().path()).ok());
-    assert!(pages.any(|page| page.contains("garden-shop/web")), "{}", describe(&ran));
-    assert!(dir.run(&["uses", PROFILE]).stdout.contains("garden-shop/web"));
+    let page = std::fs::read_to_string(output.path().join("aws.html")).unwrap();
+    assert!(page.contains("1.32.9 <small>2 Shoots"), "{}", describe(&ran));
+    assert!(dir.run(&["uses", PROFILE]).stdout.contains("used by 2 Shoots"));
 }
 
 #[test]
