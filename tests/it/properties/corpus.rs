@@ -1,6 +1,7 @@
 //! Replays `fuzz/corpus` through `fuzz/targets`. The corpus has the inputs with the best coverage
 //! and regression cases (see `fuzz/coverage/run`).
 
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 #[path = "../../../fuzz/engine.rs"]
@@ -65,28 +66,36 @@ fn mutated_inputs_still_decode_to_objects() {
 #[test]
 fn the_fuzzer_lock_file_lists_all_cpcap_dependencies() {
     let read = |path: &str| std::fs::read_to_string(root().join(path)).unwrap();
-    let manifest = read("Cargo.toml");
-    // A lock file lists the dependencies of every target.
-    let tables = manifest.split("\n[").filter_map(|table| table.split_once("]\n"));
-    let mut wanted: Vec<&str> = tables
-        .filter(|(name, _)| name.rsplit('.').next() == Some("dependencies"))
-        .flat_map(|(_, entries)| entries.lines())
-        .filter(|line| !line.starts_with('#'))
-        .filter_map(|line| {
-            let (name, item) = line.split_once(" = ")?;
-            let renamed = item.split_once("package = \"").map(|(_, rest)| rest);
-            renamed.map_or(Some(name), |rest| rest.split('"').next())
-        })
-        .collect();
-    wanted.sort_unstable();
+    let workspace = read("Cargo.toml");
+    let find_package = |name: &str| {
+        let entry = workspace.lines().find(|line| line.starts_with(&format!("{name} = ")));
+        let renamed = entry.and_then(|entry| entry.split_once("package = \""));
+        renamed.map_or(name, |(_, rest)| rest.split('"').next().unwrap()).to_owned()
+    };
+    let layers = std::fs::read_dir(root().join("crates")).unwrap();
+    let manifests = layers.map(|layer| layer.unwrap().path()).chain([root()]);
+    let mut wanted = BTreeSet::new();
+    for directory in manifests {
+        let manifest = std::fs::read_to_string(directory.join("Cargo.toml")).unwrap();
+        // A lock file lists the dependencies of every target.
+        for (table, entries) in manifest.split("\n[").filter_map(|table| table.split_once("]\n")) {
+            if table == "dependencies" || table.ends_with("'.dependencies") {
+                let entries = entries.lines().filter(|line| !line.starts_with('#'));
+                let names = entries.filter_map(|line| line.split_once(['.', ' ']));
+                wanted.extend(names.map(|(name, _)| find_package(name)));
+            }
+        }
+    }
     assert!(wanted.len() > 20, "{wanted:?}");
     let lock = read("fuzz/coverage/Cargo.lock");
-    let mut packages = lock.split("[[package]]");
-    let own = packages.find(|package| package.contains("name = \"cpcap\"\n"));
-    let (_, locked) = own.unwrap().split_once("dependencies = [\n").unwrap();
-    let locked: Vec<&str> = locked
-        .lines()
+    let is_member = |package: &&str| {
+        package.contains("name = \"cpcap") && !package.contains("name = \"cpcap-coverage")
+    };
+    let members = lock.split("[[package]]").filter(is_member);
+    let locked: BTreeSet<String> = members
+        .flat_map(str::lines)
         .filter_map(|line| line.trim().strip_prefix('"')?.split(['"', ' ']).next())
+        .map(str::to_owned)
         .collect();
     assert_eq!(locked, wanted, "run `cargo update --workspace` in fuzz/coverage");
 }

@@ -16,13 +16,12 @@ use cpcap_host::paths::{find_checkout_root, identify_path};
 use cpcap_host::{CliError, CliResult, Io};
 
 use super::arguments::may_have_objects;
-use super::named_files::add_own_landscapes;
 use super::unapplied::find_patch;
 use super::{LoadedInputs, Loader};
 use crate::flags::InputArgs;
 use crate::inputs::{UnreadableKind, has_manifest_extension};
 use crate::landscapes::{
-    LandscapeManifests, LandscapeQuery, LandscapeSelection, PathRole, RenderOptions, SourceError,
+    LandscapeManifests, LandscapeQuery, LandscapeSelection, RenderOptions, SourceError,
     describe_compared_base, has_hidden_input, is_below, kinds_in, list_missing_profiles,
     object_identities, parse_documents, select_landscapes,
 };
@@ -172,17 +171,18 @@ impl<'a> Loader<'a> {
     fn report_load_error(
         &self,
         error: CliError,
-        plain: &mut LoadedInputs<'a>,
+        plain: &mut LoadedInputs<'_>,
         arguments: &Arguments,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let reader = &self.reader;
         if !reader.landscapes().is_empty() {
-            // An error about a values file or template that the user named is more to the point.
-            if !arguments.selected.has_only_manifests(&plain.sources) {
-                add_own_landscapes(plain, PathRole::Arguments, &self.request, io)?;
+            if arguments.selected.has_only_manifests(&plain.sources) {
+                return Err(error);
             }
-            return Err(error);
+            // The partial load goes on, to name the values file or template among the arguments.
+            reader.report_unrendered(&error.to_string());
+            return Ok(());
         }
         if reader.options().landscapes.is_requested() {
             return Err(error);

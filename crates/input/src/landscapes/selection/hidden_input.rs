@@ -9,7 +9,6 @@ use cpcap_analysis::landscape::kustomize::is_kustomization;
 use cpcap_base::config::file::NAME;
 use cpcap_base::model::object::GROUP;
 use cpcap_base::source::Source;
-use cpcap_base::yaml::decode_text;
 use cpcap_host::paths::matches_patterns;
 
 use crate::inputs::absolute_name;
@@ -49,10 +48,7 @@ pub fn has_hidden_input(
             && !matches_patterns(reader.exclude(), &absolute)
             && !reader.exports().paths().iter().any(|export| absolute.starts_with(export))
     };
-    let may_have_objects = |path: &str| {
-        let text = || decode_text(tree.read(path).ok()?).ok();
-        needs_users || text().is_none_or(|text| text.contains(GROUP))
-    };
+    let may_have_objects = |path: &str| needs_users || tree.read_lossy(path).contains(GROUP);
     let mut unread = tree.files_in("").into_iter().filter(is_unread);
     // Among the manifests, these are directories that cannot be listed.
     let mut unavailable = tree.manifests_in("").into_iter().filter(|path| !is_manifest_name(path));
