@@ -97,7 +97,11 @@ fn report(out: &Dir, cwd: &std::path::Path, paths: &[&str]) -> Vec<std::path::Pa
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn report_pages_are_accessible_and_linked_from_the_index() {
     let out = Dir::new();
-    let pages = report(&out, &root(), &["testdata/examples", "testdata/fixtures/maintain"]);
+    let pages = report(
+        &out,
+        &crate::common::samples(),
+        &["testdata/examples", "testdata/fixtures/maintain"],
+    );
     assert_eq!(pages.len(), 5, "{pages:?}");
     in_tab(|tab| {
         for path in &pages {
