@@ -280,7 +280,6 @@ pub struct ApplyModeArgs {
 }
 
 fn apply_modes() -> impl TypedValueParser<Value = ApplyMode> {
-    let modes = || ApplyMode::ALL.iter().copied();
-    PossibleValuesParser::new(modes().map(ApplyMode::as_str))
-        .try_map(move |name| modes().find(|mode| mode.as_str() == name).ok_or("unknown mode"))
+    PossibleValuesParser::new(ApplyMode::ALL.iter().map(|mode| mode.as_str()))
+        .try_map(|name| ApplyMode::from_name(&name).ok_or("unknown mode"))
 }
