@@ -457,8 +457,7 @@ impl EditCommand {
                 "use --all-profiles to also edit the files that the landscapes do not share"
             }
             Cause::Conflict if self.may_remove_at_once => {
-                "if only some of them use the entry, --notice withdraws it in all, and removes it \
-                 in none"
+                "if only some landscapes use the entry, add --notice to keep it in all of them"
             }
             // Such a report is only available for one landscape at a time.
             Cause::Conflict if self.format == ReportFormat::Data => {

@@ -291,7 +291,7 @@ fn the_advice_for_a_base_that_overlays_share_leads_to_an_edit() {
     let retire = ["retire", "machine-type", "c5.large", "-p", PROFILE, "--write"];
     let add = ["add", "kubernetes", "1.35.0", "--all-profiles", "--write"];
     for (command, mistake, advice, remedy) in [
-        (&retire[..], &[][..], "--notice withdraws it", &["--notice", "30d"][..]),
+        (&retire[..], &[][..], "add --notice to keep it", &["--notice", "30d"][..]),
         (&add, &["live"], "if a path, --profile", &[]),
     ] {
         let before = read_profile(&dir);
