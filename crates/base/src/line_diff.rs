@@ -6,7 +6,8 @@
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
-use similar::{Algorithm, ChangeTag, DiffTag, capture_diff_slices};
+use similar::algorithms::{Capture, Compact, Replace, patience};
+use similar::{ChangeTag, DiffOp, DiffTag};
 
 /// The largest piece that is diffed directly, in lines of both sides.
 const MAX_PIECE: usize = 1000;
@@ -86,14 +87,14 @@ fn diff_directly<'a>(old: &[&'a str], new: &[&'a str], lines: &mut Vec<DiffLine<
     let (new_indices, new_shared) = list_shared_lines(new, old);
     let unshared = old.len() + new.len() - old_shared.len() - new_shared.len();
     if unshared <= MAX_UNSHARED {
-        for operation in capture_diff_slices(Algorithm::Patience, old, new) {
+        for operation in list_operations(old, new) {
             lines.extend(
                 operation.iter_changes(old, new).map(|change| (change.tag(), change.value())),
             );
         }
         return;
     }
-    let matches = capture_diff_slices(Algorithm::Patience, &old_shared, &new_shared)
+    let matches = list_operations(&old_shared, &new_shared)
         .into_iter()
         .filter(|operation| operation.tag() == DiffTag::Equal)
         .flat_map(|operation| operation.old_range().zip(operation.new_range()))
@@ -105,6 +106,13 @@ fn diff_directly<'a>(old: &[&'a str], new: &[&'a str], lines: &mut Vec<DiffLine<
         lines.extend(old.get(end.0).map(|line| (ChangeTag::Equal, *line)));
         start = (end.0 + 1, end.1 + 1);
     }
+}
+
+/// The shorter calls of `similar` select the algorithm at run time, and so compile all six.
+fn list_operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
+    let mut hook = Compact::new(Replace::new(Capture::new()), old, new);
+    let Ok(()) = patience::diff(&mut hook, old, 0..old.len(), new, 0..new.len());
+    hook.into_inner().into_inner().into_ops()
 }
 
 /// Returns the `lines` that `other` has too, and their indices.

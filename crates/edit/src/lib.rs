@@ -54,4 +54,4 @@ pub use transfer::{
     apply_source_edits, changed_paths, first_difference, input_files, is_template, renamed_paths,
     replaced_paths,
 };
-pub use unified_diff::unified_diff;
+pub use unified_diff::{diff_public_texts, unified_diff};

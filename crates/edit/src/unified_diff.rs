@@ -36,11 +36,26 @@ pub fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
         })
         .collect();
     let is_context = select_context(source, &lines, &is_secret);
+    format_hunks(&lines, &is_context, &is_secret)
+}
+
+/// Returns the hunks for two texts that have no secrets, with up to three lines of `context`.
+pub fn diff_public_texts(old: &str, new: &str, context: usize) -> String {
+    let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
+    let lines = diff_lines(&old, &new);
+    format_hunks(&lines, &find_context(&lines, context), &vec![None; lines.len()]).hunks
+}
+
+fn format_hunks(
+    lines: &[DiffLine<'_>],
+    is_context: &[bool],
+    is_secret: &[Option<bool>],
+) -> UnifiedDiff {
     let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
     let mut diff = UnifiedDiff { hunks: String::new(), lacks_context: false, hides_changes: false };
     let mut inserted = 0;
     let mut deleted = 0;
-    for range in add_context(changed, &is_context) {
+    for range in add_context(changed, is_context) {
         let hunk = &lines[range.clone()];
         let count = |tag: ChangeTag| hunk.iter().filter(|line| line.0 == tag).count();
         let insertions = count(ChangeTag::Insert);
@@ -87,15 +102,10 @@ fn select_context(
     is_secret: &[Option<bool>],
 ) -> Vec<bool> {
     let kind = source.classify_for_excerpts();
-    let mut is_near = vec![false; lines.len()];
-    for index in (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal) {
-        let end = lines.len().min(index + CONTEXT_LINES + 1);
-        is_near[index.saturating_sub(CONTEXT_LINES)..end].fill(true);
-    }
+    let mut is_near = find_context(lines, CONTEXT_LINES);
     let mut start = 0;
     for (index, (tag, line)) in lines.iter().enumerate() {
         is_near[index] = is_near[index]
-            && *tag == ChangeTag::Equal
             && is_secret[index] == Some(false)
             && find_unknown_values(source.text(), start..start + line.trim_end().len(), kind)
                 .is_empty();
@@ -104,6 +114,16 @@ fn select_context(
         }
     }
     is_near
+}
+
+/// Returns whether each line is unchanged, and within `distance` of a change.
+fn find_context(lines: &[DiffLine<'_>], distance: usize) -> Vec<bool> {
+    let is_equal = |line: &DiffLine<'_>| line.0 == ChangeTag::Equal;
+    let is_context = |index: usize| {
+        let near = &lines[index.saturating_sub(distance)..lines.len().min(index + distance + 1)];
+        is_equal(&lines[index]) && !near.iter().all(is_equal)
+    };
+    (0..lines.len()).map(is_context).collect()
 }
 
 /// Extends each changed line by its context, and merges the ranges that touch.

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use similar::TextDiff;
+use cpcap_edit::diff_public_texts;
 
 /// The unchanged lines around each difference between the examples.
 const CONTEXT_LINES: usize = 2;
@@ -40,11 +40,9 @@ pub fn adapt_page(page: &str) -> String {
 /// `opening` is the first line of both code blocks.
 fn format_diff(opening: &str, bad: &str, good: &str) -> String {
     let name = opening.split_whitespace().nth(1).filter(|word| !word.contains('='));
-    let diff = TextDiff::from_lines(bad, good);
-    let mut unified = diff.unified_diff();
-    unified.context_radius(CONTEXT_LINES);
-    unified.header(name.unwrap_or("bad.yaml"), name.unwrap_or("good.yaml"));
-    format!("```diff\n{unified}```\n")
+    let hunks = diff_public_texts(bad, good, CONTEXT_LINES);
+    let (old, new) = (name.unwrap_or("bad.yaml"), name.unwrap_or("good.yaml"));
+    format!("```diff\n--- {old}\n+++ {new}\n{hunks}```\n")
 }
 
 /// Replaces a link into the manual with its text, and keeps the address of any other.
