@@ -128,6 +128,20 @@ fn report_pages_are_accessible_and_linked_from_the_index() {
     });
 }
 
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn the_path_of_an_unreadable_input_fits_a_small_screen() {
+    let profile = std::fs::read_to_string(root().join("testdata/examples/valid.yaml")).unwrap();
+    let broken = format!("{}.yaml", "long".repeat(40));
+    let dir = Dir::with(&[("profile.yaml", &profile), (&broken, &format!("{profile}\n]"))]);
+    let out = Dir::new();
+    report(&out, dir.path(), &["."]);
+    in_tab(|tab| {
+        assert_usable(tab, &out.path().join("site/index.html"), "index");
+        assert!(tab.text("document.querySelector('main').innerText").contains(&broken));
+    });
+}
+
 /// Long paths and reasons do not push the numbers of an index out of view.
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
