@@ -1,6 +1,7 @@
 //! Finds the files on disk that git decrypts, for input that is read without listing a repository.
 
 use std::collections::{BTreeMap, HashMap};
+use std::env;
 use std::path::{Path, PathBuf};
 
 use cpcap_host::paths::find_checkout_root;
@@ -8,7 +9,7 @@ use cpcap_host::paths::find_checkout_root;
 use crate::repository::git::Repository;
 
 /// Returns the positions of the secret files among `paths`, which must have no symbolic links.
-/// git is only run for a repository whose attributes name a filter.
+/// git is only run for a repository whose attributes may name a filter.
 pub(crate) fn find_secret_files(paths: &[PathBuf]) -> Vec<usize> {
     let mut roots = HashMap::new();
     let mut candidates: BTreeMap<&Path, Vec<(usize, &str)>> = BTreeMap::new();
@@ -30,18 +31,46 @@ pub(crate) fn find_secret_files(paths: &[PathBuf]) -> Vec<usize> {
     found
 }
 
-/// Returns the root of the checkout, if a filter may apply to the files in `directory`.
+/// Returns the root of the checkout, if its own attributes may give a filter to the files in
+/// `directory`, or if git may have other attributes.
 fn find_filters(directory: &Path) -> Option<&Path> {
     let root = find_checkout_root(directory)?;
     let parents = directory.ancestors().take_while(|parent| parent.starts_with(root));
-    let files = parents.map(|parent| parent.join(".gitattributes"));
-    let mut files = files.chain([root.join(".git/info/attributes")]);
-    files.any(|file| names_filter(&file)).then_some(root)
+    // git does not follow a link to these.
+    let mut files =
+        parents.map(|parent| parent.join(".gitattributes")).filter(|file| !file.is_symlink());
+    (files.any(|file| mentions(&file, &["filter"])) || may_have_other_attributes(root))
+        .then_some(root)
 }
 
-fn names_filter(attributes: &Path) -> bool {
-    // git does not follow a link to the attributes either.
-    attributes.symlink_metadata().is_ok_and(|metadata| metadata.is_file())
-        && std::fs::read(attributes)
-            .is_ok_and(|bytes| memchr::memmem::find(&bytes, b"filter").is_some())
+/// Errs towards `true`, which only costs a call of git.
+fn may_have_other_attributes(root: &Path) -> bool {
+    let repository = root.join(".git");
+    let home = env::var_os("HOME").map(PathBuf::from).unwrap_or_default();
+    let user = env::var_os("XDG_CONFIG_HOME").filter(|path| !path.is_empty());
+    let user = user.map_or_else(|| home.join(".config"), PathBuf::from).join("git");
+    let attributes =
+        [repository.join("info/attributes"), user.join("attributes"), "/etc/gitattributes".into()];
+    let settings = [
+        repository.join("config"),
+        user.join("config"),
+        home.join(".gitconfig"),
+        "/etc/gitconfig".into(),
+    ];
+    // Only on Linux are the system's files in a known place.
+    !cfg!(target_os = "linux")
+        || !repository.is_dir()
+        || env::vars_os().any(|(name, _)| name.as_encoded_bytes().starts_with(b"GIT_CONFIG"))
+        || attributes.iter().any(|file| mentions(file, &["filter"]))
+        || settings
+            .iter()
+            .any(|file| mentions(file, &["attributesfile", "include", "worktreeconfig"]))
+}
+
+fn mentions(file: &Path, words: &[&str]) -> bool {
+    file.is_file()
+        && std::fs::read(file).is_ok_and(|bytes| {
+            let text = String::from_utf8_lossy(&bytes).to_ascii_lowercase();
+            words.iter().any(|word| text.contains(word))
+        })
 }

@@ -10,6 +10,7 @@ stage: ENC[AES256_GCM,data:Yg==,type:int]
 wanted: stable
 channels: {stable: true}
 compared: '{{ if eq .Values.channel \"stable\" }}yes{{ end }}'
+braced: '{{ if print \"}\" | ne .Values.channel }}yes{{ end }}'
 copied: '{{ .Values.wanted }}'
 sops: {mac: 'ENC[AES256_GCM,data:Yw==,type:str]'}
 ";
@@ -54,6 +55,7 @@ fn a_comparison_makes_the_removal_unknown() {
         "index .Values.channels .Values.channel",
         "eq (int .Values.stage) 3",
         "tpl .Values.compared .",
+        "tpl .Values.braced .",
     ] {
         let report = report_with(&remove_machine_type(&select_machine_type(condition)), &[]);
         assert!(report.starts_with("✗ Failed: the result is unknown"), "{condition}: {report}");

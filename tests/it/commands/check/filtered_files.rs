@@ -56,6 +56,19 @@ fn a_manifest_is_hidden() {
 }
 
 #[test]
+fn attributes_outside_the_work_tree_count() {
+    let [_, shoot, ..] = list_shoots(&format!("zq{MARKER}1"));
+    let dir = create_repository("crypt", "path: live", &[(SECRET_FILE, &shoot)]);
+    let lint = || dir.run(&["lint", "--no-config", SECRET_FILE]).stdout;
+    let elsewhere = dir.path().join(".git/elsewhere");
+    std::fs::rename(dir.path().join(".gitattributes"), &elsewhere).unwrap();
+    git(&dir, &["rm", "-q", "--cached", ".gitattributes"]);
+    assert!(lint().contains(MARKER));
+    git(&dir, &["config", "core.attributesFile", elsewhere.to_str().unwrap()]);
+    assert!(!lint().contains(MARKER), "{}", lint());
+}
+
+#[test]
 fn a_file_of_git_lfs_is_no_secret() {
     let [shoot, ..] = list_shoots("first");
     let dir = create_repository("lfs", "path: live", &[(SECRET_FILE, &shoot)]);

@@ -11,9 +11,13 @@ pub(super) const MARKER: u32 = 7351;
 /// fails for a template in the values that has a comparison, because `tpl` runs that unguarded.
 pub(super) fn define_guard() -> String {
     let comparisons = COMPARISONS.join("|");
-    let pattern = format!(r"^[^:]*\b{MARKER}\b|\{{\{{(?:[^}}]*[\s(|])?(?:{comparisons})\s");
+    let pattern = format!(r"^[^:]*\b{MARKER}\b|{START_OF_CALL}(?:{comparisons})\b");
     GUARD.replace("PATTERN", &pattern)
 }
+
+/// Matches an action up to the name of any function in it. Only a literal can have a `}` before that.
+const START_OF_CALL: &str =
+    r#"\{\{(?:(?:"(?:[^"\\]|\\.)*"|\x60[^\x60]*\x60|'[^']*'|[^}])*[\s(|=])?"#;
 
 const GUARD: &str = r#"
 {{ define "cpcap.compare" }}{{ if gt (len (compact .)) 1 }}{{ range . }}
