@@ -8,13 +8,15 @@ use cpcap_base::source::Source;
 use cpcap_host::paths::matches_patterns;
 use cpcap_host::{CliResult, Io};
 
+use super::repository::has_whole_objects;
 use super::{LoadedInputs, Loader, RevisionManifests};
 use crate::landscapes::{Workspace, list_possible_users, object_identities, open_work_tree};
 use crate::repository::FileTree;
 
 impl Loader<'_> {
-    /// Returns the landscapes that use the file, and its absolute path. Returns `None` unless the
-    /// repository has exactly one of two files, and both describe the same objects.
+    /// Returns the landscapes that use the file, and its absolute path. Returns `None` unless two
+    /// files describe the same objects, and the repository has one of them. If it has two whole
+    /// manifests, the new one takes the place of the old one, as in a promotion.
     pub(super) fn compare_with_copy(
         &self,
         written: &LoadedInputs<'_>,
@@ -35,6 +37,11 @@ impl Loader<'_> {
         let (path, side) = match files.map(|file| self.locate(file, &tree, io)) {
             Revisions { old: Some(path), new: None } => (path, Side::New),
             Revisions { old: None, new: Some(path) } => (path, Side::Old),
+            Revisions { old: Some(path), new: Some(other) }
+                if path != other && files.iter().all(|file| has_whole_objects(file)) =>
+            {
+                (path, Side::New)
+            }
             _ => return Ok(None),
         };
         let copy = files[side];

@@ -376,7 +376,7 @@ fn names_one_profile(selected: &ExpandedPaths, sources: &Sources) -> bool {
     objects.iter().filter(|(kind, ..)| *kind != ObjectKind::Shoot).count() == 1
 }
 
-fn has_whole_objects(source: &Source) -> bool {
+pub(super) fn has_whole_objects(source: &Source) -> bool {
     source.is_patch_of().is_none()
         && !is_kustomization(source.path())
         && !object_identities(source.text()).is_empty()

@@ -270,6 +270,39 @@ fn a_report_counts_the_shoots_that_uses_finds() {
 }
 
 #[test]
+fn diff_finds_the_users_of_the_old_file_if_git_tracks_both() {
+    let proposed = fixture("profile.yaml").replace("m5.large", "m6.large");
+    let dir = Layout::new("promotion", "garden/web.yaml", shoot("m5.large"))
+        .with("proposed/profile.yaml", proposed)
+        .commit();
+    let ran = dir.run(&["diff", PROFILE, "proposed/profile.yaml"]);
+    assert!(ran.stdout.contains("garden-shop/web"), "{}", describe(&ran));
+    assert_eq!(ran.exit.code(), 1);
+}
+
+#[test]
+fn lint_names_a_hidden_manifest_that_it_cannot_read() {
+    let padded = format!("{}{}", shoot("m9.large"), "#\n".repeat(5000));
+    let dir = Layout::new("hidden", ".shoots/web.yaml", padded).commit();
+    let ran = dir.run(&["lint", "--max-file-size", "5000"]);
+    assert!(describe(&ran).contains(".shoots/web.yaml"), "{}", describe(&ran));
+}
+
+#[test]
+fn lint_names_an_application_whose_path_does_not_exist() {
+    let text = application("garden", "path: garden", PRUNE);
+    let url = text.split("repoURL: ").nth(1).unwrap().split([',', '\n']).next().unwrap();
+    let dir = Layout::new("Argo CD", "apps/garden.yaml", text.clone()).commit();
+    git(&dir, &["remote", "add", "origin", url.trim_matches(['\'', '"'])]);
+    assert_eq!(dir.run(&["lint"]).stderr, "");
+    replace_in(&dir, "apps/garden.yaml", "path: garden", "path: gardne");
+    for args in [&["lint"][..], &["lint", "apps/garden.yaml"]] {
+        let ran = dir.run(args);
+        assert!(ran.stderr.contains("`gardne` is not in the repository"), "{}", describe(&ran));
+    }
+}
+
+#[test]
 fn retire_names_a_user_whose_maintenance_is_unknown() {
     let web = shoot("m5.large").replace("name: web", "name: ${NAME}");
     let dir = Layout::new("placeholder", "shoots/web.yaml", web).commit();

@@ -48,7 +48,11 @@ pub fn has_hidden_input(
             && !matches_patterns(reader.exclude(), &absolute)
             && !reader.exports().paths().iter().any(|export| absolute.starts_with(export))
     };
-    let may_have_objects = |path: &str| needs_users || tree.read_lossy(path).contains(GROUP);
+    let is_unreadable = |path: &str| {
+        is_manifest_name(path) && tree.root.join(path).is_file() && tree.read(path).is_err()
+    };
+    let may_have_objects =
+        |path: &str| needs_users || tree.read_lossy(path).contains(GROUP) || is_unreadable(path);
     let mut unread = tree.files_in("").into_iter().filter(is_unread);
     // Among the manifests, these are directories that cannot be listed.
     let mut unavailable = tree.manifests_in("").into_iter().filter(|path| !is_manifest_name(path));

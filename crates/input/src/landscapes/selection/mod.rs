@@ -220,8 +220,11 @@ fn report_gaps(
     let mut unlisted = Vec::new();
     let gaps = landscapes.iter().flat_map(|landscape| &landscape.gaps);
     for gap in gaps.filter(|gap| !gap.is_repeated) {
-        let message = format!("{}; {}", gap.message, gap.help);
         let source = sources.get(gap.file);
+        let message = match gap.help.as_str() {
+            "" => format!("{}: {}", source.name(), gap.message),
+            help => format!("{}; {help}", gap.message),
+        };
         let is_selected = paths.contains(source.path());
         // Otherwise, the search for plain files has reported those that the command needs.
         let is_needed =

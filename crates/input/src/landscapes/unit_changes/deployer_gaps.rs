@@ -63,13 +63,20 @@ pub(crate) fn find_deployer_gaps(
             mark_unread_inputs(loader, deployer);
         }
     }
-    if let Some((base, inventory)) = revisions.old
-        && search.mode != LoadMode::Selected
-    {
+    if search.mode == LoadMode::Selected {
+        return;
+    }
+    if let Some((base, inventory)) = revisions.old {
         find_unreadable_definitions(loader, base.tree, &head_inventory, search);
         find_undetermined_charts(loader, &head_inventory, search);
-        note_obstacles(loader, Revisions::new(inventory, &*head_inventory), search);
+        note_obstacles(
+            loader,
+            Revisions::new(&inventory.obstructed, &head_inventory.obstructed),
+            search,
+        );
         note_malformed_deployers(loader, base.tree, &head_inventory, search.directory);
+    } else {
+        note_obstacles(loader, Revisions::new(&[], &head_inventory.obstructed), search);
     }
 }
 
@@ -145,10 +152,10 @@ fn find_undetermined_charts(
 /// Notes the new and edited definitions of which it is unknown what they are meant to deploy.
 fn note_obstacles(
     loader: &mut ManifestLoader<'_>,
-    inventories: Revisions<&SourceInventory>,
+    obstructed: Revisions<&[Definition]>,
     search: GapSearch<'_>,
 ) {
-    for definition in &inventories.new.obstructed {
+    for definition in obstructed.new {
         let file = &definition.file;
         let is_same = |old: &Definition| {
             old.obstacle == definition.obstacle && old.settings == definition.settings
@@ -156,7 +163,7 @@ fn note_obstacles(
         if let Some(obstacle) = &definition.obstacle
             && is_within(file, search.directory)
             && !loader.cache.unchecked.contains_key(file)
-            && !inventories.old.obstructed.iter().any(is_same)
+            && !obstructed.old.iter().any(is_same)
         {
             let message = format!("{} {obstacle}", definition.describe());
             loader.add_note(file, UNRENDERED_EDIT, message, "");
