@@ -9,7 +9,7 @@ use cpcap_gardener::shoot::ImageVersion;
 
 use super::flavors::FlavorChange;
 use super::harm::{Harm, Regression};
-use super::regressions::ForecastComparison;
+use super::regressions::{ForecastComparison, WINDOW_INTERVAL_SECONDS};
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 
@@ -198,5 +198,25 @@ impl<'a> Forecaster<'_, 'a> {
         };
         let step = UpdateStep::find(&window, component)?;
         if step.is_forced() { step.target() } else { None }
+    }
+
+    /// The Kubernetes versions that a cluster is forced to in the two windows after `date`, if both
+    /// are minor upgrades.
+    pub fn find_consecutive_upgrades(
+        &self,
+        cluster: Cluster<'a>,
+        date: Option<Time>,
+    ) -> Option<[&'a str; 2]> {
+        let upgrade = |cluster, date| {
+            let window = super::ForecastWindow {
+                simulated: self.plan_window(cluster, date),
+                rejections: Vec::new(),
+            };
+            let step = UpdateStep::find(&window, Component::ControlPlane)?;
+            step.target().filter(|_| step.is_forced() && step.reached_minor().is_some())
+        };
+        let first = upgrade(cluster.clone(), date)?;
+        let next = Time::from_unix(date.unwrap_or(self.start).unix() + WINDOW_INTERVAL_SECONDS);
+        Some([first, upgrade(Cluster { kubernetes: first, ..cluster }, Some(next))?])
     }
 }

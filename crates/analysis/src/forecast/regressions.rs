@@ -22,7 +22,7 @@ use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 
 /// Maintenance runs daily, so upgrades this close together happen in consecutive windows.
-const WINDOW_INTERVAL_SECONDS: i64 = 86_400;
+pub(super) const WINDOW_INTERVAL_SECONDS: i64 = 86_400;
 
 /// The old and the new forecast of one Shoot, and the regressions found so far.
 pub(super) struct ForecastComparison<'f, 'a> {

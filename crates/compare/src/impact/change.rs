@@ -47,6 +47,8 @@ pub struct Impact<'a> {
     /// The versions that an earlier expiration forces Shoots to, if none is in the input.
     #[doc(hidden)]
     pub forced_targets: Vec<&'a str>,
+    /// A Kubernetes version, and the two to which the same expiration forces it in a row.
+    pub(crate) consecutive_upgrades: Vec<&'a str>,
     /// The date by which a version is expired, if that has passed.
     #[doc(hidden)]
     pub past_expiration: Option<Time>,
@@ -66,7 +68,7 @@ pub struct Impact<'a> {
 }
 
 impl_detach!(Impact {
-    what, entry, machine_types, volume_types, images, regions, pools, forced_targets;
+    what, entry, machine_types, volume_types, images, regions, pools, forced_targets, consecutive_upgrades;
     causes, property, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service,
     is_repair, marks_removal, spares_shoots
 });
@@ -150,6 +152,7 @@ impl<'a> Impact<'a> {
             marks_removal: false,
             pools: Vec::new(),
             forced_targets: Vec::new(),
+            consecutive_upgrades: Vec::new(),
             past_expiration: None,
             version_step: VersionStep::default(),
             flavor: None,

@@ -21,7 +21,7 @@ use crate::impact::profile_entries::version_entry;
 use crate::impact::properties::ZONE_PINNING;
 use crate::impact::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
 use crate::impact::risk::PoolRegression;
-use crate::impact::unknown_users::add_forced_targets;
+use crate::impact::unknown_users::{add_consecutive_upgrades, add_forced_targets};
 use crate::impact::updates::{PoolUpdate, add_update_changes};
 use crate::impact::users::{AffectedPool, ReferencingShoot};
 use crate::impact::{
@@ -222,6 +222,7 @@ pub(super) fn compare_pools<'a>(
 ) -> ObjectImpact<'a> {
     if users.is_empty() {
         add_forced_targets(comparison, impacts);
+        add_consecutive_upgrades(comparison, impacts);
         return ObjectImpact::default();
     }
     let forecasts = ProfileForecasts::new(comparison, users.len());

@@ -41,6 +41,38 @@ pub(super) fn add_forced_targets<'a>(
     }
 }
 
+/// Finds the Kubernetes versions whose expiration now forces two minor upgrades in a row.
+pub(super) fn add_consecutive_upgrades<'a>(
+    ProfileComparison { old, new, now, .. }: ProfileComparison<'_, 'a>,
+    changes: &mut [Impact<'a>],
+) {
+    let find_targets = |profile: &ProfileRevision<'a>, version: &str| {
+        let date = profile.kubernetes.get(version)?.expiration()?;
+        let (cluster, _) = list_typical_users(profile, "", version).pop()?;
+        profile.forecaster(now).find_consecutive_upgrades(cluster, (date > now).then_some(date))
+    };
+    let mut causes: Vec<&mut Impact<'a>> = changes.iter_mut().collect();
+    causes.retain(|change| {
+        change.kind() == ImpactKind::Classification
+            && change.list() == Some(ImpactEntryKind::KubernetesVersion)
+            && change.earlier_expiration().is_some()
+    });
+    if causes.is_empty() {
+        return;
+    }
+    for (&name, version) in &old.kubernetes {
+        if version.classification_at(now) != Classification::Expired
+            && let Some([first, second]) = find_targets(new, name)
+            && find_targets(old, name).is_none()
+            && let Some(cause) = causes
+                .iter_mut()
+                .find(|cause| cause.entry.as_ref().is_some_and(|entry| entry.name == first))
+        {
+            cause.consecutive_upgrades = vec![name, first, second];
+        }
+    }
+}
+
 /// Returns a cluster that runs a version for each class of compatible machine types. `image` is
 /// empty for Kubernetes.
 fn list_typical_users<'a>(
@@ -164,11 +196,27 @@ pub(crate) fn list_potential_risks<'a>(
 ) -> Vec<ShootRisk<'a>> {
     match impact.kind() {
         ImpactKind::Classification | ImpactKind::Stuck => {
-            Vec::from_iter(find_expiration_risk(impact))
+            find_consecutive_risk(impact).into_iter().chain(find_expiration_risk(impact)).collect()
         }
         ImpactKind::Removed | ImpactKind::Changed => Vec::from_iter(find_withdrawal_risk(impact)),
         _ => list_replacement_risks(impact, profile),
     }
+}
+
+fn find_consecutive_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {
+    let [from, first, second] = impact.consecutive_upgrades[..] else { return None };
+    let effect = format!(
+        "two forced minor upgrades in a row: Kubernetes {from} to {first} and then to {second}"
+    );
+    let entry = impact.entry.clone()?;
+    Some(ShootRisk {
+        reason: Some(format!("{first} expires before {from}, or within a day of it")),
+        short_reason: Some(format!(
+            "Kubernetes {from} would get two forced minor upgrades in a row"
+        )),
+        place: impact.new,
+        ..ShootRisk::for_entry(RiskKind::ConsecutiveUpgrades, UnseenHarm::Known, entry, effect)
+    })
 }
 
 fn find_withdrawal_risk<'a>(impact: &Impact<'a>) -> Option<ShootRisk<'a>> {

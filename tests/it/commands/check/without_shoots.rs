@@ -195,6 +195,37 @@ fn known_harm_fails_until_it_is_accepted() {
 }
 
 #[test]
+fn consecutive_upgrades_fail_with_and_without_shoots() {
+    let expire =
+        |version: &str, date: &str| format!("{version}, expirationDate: '{date}T00:00:00Z'}}");
+    for (date, expected) in [("2098-01-01", 1), ("2098-01-02", 1), ("2098-01-03", 0)] {
+        for shoot in [String::new(), fixture("shoot.yaml").replace("1.32.9", "1.31.7")] {
+            let profile =
+                fixture("profile.yaml").replace("1.31.7}", &expire("1.31.7", "2098-01-01"));
+            let dir = Dir::with(&[("profiles.yaml", &profile), ("shoot.yaml", &shoot)]);
+            commit(&dir);
+            replace_in(&dir, "profiles.yaml", "1.32.9}", &expire("1.32.9", date));
+            assert_eq!(
+                Vec::from_iter(failures(&dir)),
+                ["consecutiveUpgrades"][..expected],
+                "{date}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_shoot_whose_profile_is_unknown_was_still_given() {
+    let dir = create_repository("{}");
+    let shoot = fixture("shoot.yaml");
+    dir.write("shoot.yaml", format!("{}spec: ${{SPEC}}\n", shoot.split_once("spec:").unwrap().0));
+    commit(&dir);
+    edit(&dir, ("m5.xlarge", "m6i.xlarge"));
+    let report = dir.run(&["check"]).stdout;
+    assert!(report.starts_with("✗") && !report.contains("no Shoots were given"), "{report}");
+}
+
+#[test]
 fn harmless_edits_pass() {
     for step in [
         RELEASE,

@@ -29,7 +29,7 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
         outcome.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure).collect();
     let count = problems.len()
         + describe_gaps(outcome.summary, |gap| gap.fails && !gap.is_consequence).len();
-    let mut wordings = describe_consequence(kind, scope, outcome.entries);
+    let mut wordings = describe_consequence(kind, scope, outcome);
     let mut endings = vec![String::new()];
     if count > 1 {
         endings = vec![format!(" ({count} problems in all)"), format!(" ({} more)", count - 1)];
@@ -68,14 +68,14 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
 pub(super) fn describe_consequence(
     kind: &FailureKind,
     scope: &FailureScope,
-    entries: &[ReportEntry],
+    outcome: CheckOutcome<'_>,
 ) -> Wordings {
     let names: Vec<String> = scope.shoots.iter().map(|shoot| shoot.name.clone()).collect();
     let mut shoots = vec![list_shoot_names(&names)];
     if names.len() > 1 {
         shoots.push(pluralize(names.len(), "Shoot"));
     }
-    let [objects, short_name] = name_objects(scope, entries);
+    let [objects, short_name] = name_objects(scope, outcome.entries);
     let effect = match kind {
         FailureKind::RemovedInUse(name) => {
             let entry = describe_entry(&name.entry(), 1);
@@ -83,10 +83,11 @@ pub(super) fn describe_consequence(
             return Vec::from_iter(shoots.iter().map(describe)).into();
         }
         FailureKind::Risk(kind) => return describe_timed_risk(*kind, scope, &shoots),
-        FailureKind::UnseenRisk(_) => {
-            return vec![format!("{}; no Shoots were given", scope.cause), scope.cause.clone()]
-                .into();
+        FailureKind::UnseenRisk(_) if outcome.summary.lacks_shoots => {
+            return Wordings::from(scope.cause.clone())
+                .with_optional_suffix("; no Shoots were given");
         }
+        FailureKind::UnseenRisk(_) => return scope.cause.clone().into(),
         FailureKind::Rejected => {
             let is = if scope.objects.len() > 1 { "are" } else { "is" };
             let effects = [

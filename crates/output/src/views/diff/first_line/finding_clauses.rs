@@ -105,10 +105,10 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
 
 fn add_risks(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
     if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
-        clauses.add(Topic::AcceptedRisk, [describe_consequence(kind, scope, outcome.entries)]);
+        clauses.add(Topic::AcceptedRisk, [describe_consequence(kind, scope, outcome)]);
     }
     if let Some((kind, scope)) = outcome.failures.most_important_open() {
-        clauses.add(Topic::Effect, [describe_consequence(kind, scope, outcome.entries)]);
+        clauses.add(Topic::Effect, [describe_consequence(kind, scope, outcome)]);
     } else if let count @ 1.. = outcome.summary.shoots_at_risk {
         clauses
             .add(Topic::Effect, [format!("the change puts {} at risk", pluralize(count, "Shoot"))]);
