@@ -57,7 +57,7 @@ impl<'a> Store<'a> {
                     let previous = request.previous.as_ref();
                     if let Some(catalog) = &catalog {
                         let previous = previous.map(|content| content.cursor());
-                        default_shoot(&mut overlay, item, previous, catalog, settings);
+                        default_shoot(&mut overlay, item, previous, catalog);
                     } else if item.body.profile().is_some() {
                         let previous = previous.map(|content| content.item());
                         default_profile(
@@ -104,12 +104,11 @@ fn default_shoot<'a>(
     item: &'a DecodedObject<'a>,
     previous: Option<Cursor<'a>>,
     catalog: &ProfileCatalog<'a>,
-    settings: &Settings,
 ) {
     let sent = read_shoot(item.cursor(), item.release());
     let mut stored = match previous {
         Some(previous) if needs_previous(&sent) => {
-            default_update(&sent, &Shoot::read(previous), catalog, settings)
+            default_update(&sent, &Shoot::read(previous), catalog)
         }
         _ => shoot::default_shoot(&sent, ProfileAvailability::Offer(catalog)).shoot,
     };
@@ -131,15 +130,9 @@ fn default_update<'a>(
     sent: &Shoot<'a>,
     previous: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,
-    settings: &Settings,
 ) -> Shoot<'a> {
     let profile = ProfileAvailability::Offer(catalog);
-    let request = ShootRequest {
-        profile,
-        old: Some((previous, profile)),
-        create: false,
-        gates: settings.gates,
-    };
+    let request = ShootRequest { profile, old: Some((previous, profile)), create: false };
     shoot::admit_shoot(sent, request).shoot
 }
 

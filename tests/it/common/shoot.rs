@@ -109,7 +109,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let old = before
         .as_ref()
         .map(|(item, old)| (old, find_profile(old.profile(), *item.object.meta.namespace)));
-    let request = ShootRequest { profile, old, create: old.is_none(), gates: settings.gates };
+    let request = ShootRequest { profile, old, create: old.is_none() };
     let validated = admit_shoot(&shoot, request);
 
     if let (Some(old), Some(admitted)) = (&validated.old, expect.get("oldAdmitted")) {
@@ -142,10 +142,6 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         &json!(*validated.shoot.kubernetes_version),
     )?;
     compare_value("workers", &expect["workers"], &workers(&validated.shoot))?;
-    let is_recorded_error = |problem: &&ShootError<'_>| is_recorded_field(&problem.path);
-    let statics: Vec<ShootError<'_>> =
-        validated.statics.iter().filter(is_recorded_error).cloned().collect();
-    compare("static", &expect["static"], &statics)?;
     if let Some(wanted) = expect.get("admission") {
         return compare("admission", wanted, &validated.admission);
     }
@@ -439,7 +435,7 @@ fn shown(fault: &ShootError<'_>) -> Value {
 fn supported(reason: &ShootErrorReason<'_>) -> Vec<String> {
     let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
     match reason {
-        ShootErrorReason::UnknownWord { supported, .. } => owned(supported),
+        ShootErrorReason::UnknownArchitecture(supported) => owned(supported),
         ShootErrorReason::KubernetesVersion { supported, preview, .. } => {
             let shown = |name: &&str| {
                 if preview.contains(name) {

@@ -1,7 +1,6 @@
 //! Per-profile data that all its Shoots share: image compatibility, maintenance targets, admission
 //! lookups and image references.
 
-use cpcap_base::config::Gates;
 use cpcap_base::model::path::FieldPath;
 use cpcap_base::model::shoot::Shoot;
 use cpcap_base::model::time::Time;
@@ -76,6 +75,6 @@ impl<'v> PreparedProfile<'v> {
     pub fn admit(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> AdmittedShoot<'v> {
         let profile = ProfileAvailability::Offer(&self.offer);
         let old = (in_deletion && !create).then_some((shoot, profile));
-        admit_shoot(shoot, ShootRequest { profile, old, create, gates: Gates::default() })
+        admit_shoot(shoot, ShootRequest { profile, old, create })
     }
 }

@@ -10,7 +10,6 @@ use cpcap_analysis::forecast::{
 };
 use cpcap_analysis::landscape::DecodedObject;
 use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
-use cpcap_base::config::Gates;
 use cpcap_base::memo::Memo;
 use cpcap_base::model::shoot::Shoot;
 use cpcap_base::model::time::Time;
@@ -144,12 +143,7 @@ fn compare_changed_shoot<'a>(
     };
     let Revisions { old: old_profile, new: profile } =
         profiles.map(|revision| ProfileAvailability::Offer(&revision.offer));
-    let request = ShootRequest {
-        profile,
-        old: Some((&previous, old_profile)),
-        create: false,
-        gates: Gates::default(),
-    };
+    let request = ShootRequest { profile, old: Some((&previous, old_profile)), create: false };
     let shoots = Revisions::new(
         default_shoot(&previous, old_profile).shoot,
         admit_shoot(&written, request).shoot,

@@ -16,7 +16,7 @@ use crate::shoot::request::{ProfileAvailability, ShootRequest};
 use crate::shoot::unmanaged::ImagePolicy;
 use crate::shoot::validation::{
     Hazard, ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
-    ValidationOutcome, ValidationRequest, validate_in_environment,
+    ValidationOutcome, ValidationPhase, ValidationRequest, validate_in_environment,
 };
 use crate::shoot::webhook::{WebhookProfile, run_profile_check};
 
@@ -70,7 +70,7 @@ pub struct AdmissionRequest<'r, 'o, 'a> {
 /// The defaulted Shoot, and the errors and warnings of every stage.
 #[derive(Debug)]
 pub struct AdmissionDecision<'a> {
-    /// The errors about the profile reference, versions and worker pools.
+    /// The errors that depend on the profile, or on its defaults.
     pub admitted: AdmittedShoot<'a>,
     /// The errors from comparing the Shoot with the profile's `providerConfig`.
     pub extension_errors: Vec<ShootError<'a>>,
@@ -96,7 +96,6 @@ pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionD
             profile: new.profile,
             old: stored.map(|old| (old.shoot, old.profile)),
             create: request.is_create,
-            gates: request.gates,
         },
         images,
     );
@@ -124,6 +123,7 @@ pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionD
         is_stored: matches!(request.previous, PreviousShoot::Identical),
         provider: if has_wrong_type { None } else { extension.provider },
         image_rejected: extension_errors.iter().any(|error| error.error.is_some()),
+        gates: request.gates,
         deployment: request.deployment,
         now: request.now,
     };
@@ -153,7 +153,7 @@ pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionD
         extension_errors.iter().all(|reported| reported.span != error.span)
     };
     admitted.afterwards.extend(deferred.take().into_iter().filter(is_new));
-    drop_repeated_errors(&mut admitted);
+    drop_repeated_errors(&mut admitted, &validated.outcome);
     AdmissionDecision {
         admitted,
         extension_errors,
@@ -164,8 +164,14 @@ pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionD
 }
 
 /// Drops the admission errors that static validation already reports.
-fn drop_repeated_errors(admitted: &mut AdmittedShoot<'_>) {
-    let reported: BTreeSet<_> =
-        admitted.statics.iter().map(|error| (error.path.clone(), error.error)).collect();
-    admitted.admission.retain(|error| !reported.contains(&(error.path.clone(), error.error)));
+fn drop_repeated_errors(admitted: &mut AdmittedShoot<'_>, validation: &ValidationOutcome) {
+    let violations = validation.violations.iter();
+    let violations = violations.filter(|violation| violation.phase == ValidationPhase::Static);
+    let reported: BTreeSet<_> = violations
+        .map(|violation| (&violation.reported_path, violation.error_type))
+        .chain(admitted.statics.iter().map(|error| (&error.path, error.error)))
+        .collect();
+    for errors in [&mut admitted.admission, &mut admitted.afterwards] {
+        errors.retain(|error| !reported.contains(&(&error.path, error.error)));
+    }
 }

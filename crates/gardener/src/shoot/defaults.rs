@@ -7,6 +7,9 @@ use cpcap_base::model::shoot::{AutoUpdate, Shoot, UpdateStrategy, Worker, Worker
 /// The only supported container runtime interface.
 pub(super) const CONTAINERD: &str = "containerd";
 
+/// The supported architectures.
+pub(super) const ARCHITECTURES: &[&str] = &["amd64", "arm64"];
+
 /// Applies the API defaults. A defaulted value gets the span of its parent.
 pub(crate) fn apply_defaults(shoot: &mut Shoot<'_>) {
     let at = shoot.at;

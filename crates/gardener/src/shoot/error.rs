@@ -1,13 +1,9 @@
-//! Errors about the profile reference, versions and worker pools of a Shoot.
-
-use std::collections::BTreeMap;
+//! The errors of a Shoot that depend on its profile, or on the defaults from that.
 
 use cpcap_base::finding::ErrorType;
 use cpcap_base::model::cursor::Spanned;
 use cpcap_base::model::lifecycle::CurrentClassification;
-use cpcap_base::model::name::NameFault;
 use cpcap_base::model::path::{FieldPath, Path};
-use cpcap_base::model::pem::CertificateFault;
 use cpcap_base::source::Span;
 
 use crate::matching::DefaultFault;
@@ -49,37 +45,6 @@ pub enum ShootErrorReason<'a> {
     Missing(MissingShootField),
     /// `cloudProfileName` is set on Kubernetes 1.34 or later.
     RetiredProfileName,
-    Name(NameKind, NameFault),
-    /// A name exceeds the given length.
-    NameTooLong(NameKind, usize),
-    /// A duplicate name, with the location of the first occurrence.
-    Duplicate(DuplicateKind, Span),
-    /// A worker setting on a workerless Shoot.
-    Workerless(&'static str),
-    /// An unsupported value of an enumeration.
-    UnknownWord {
-        what: EnumeratedField,
-        /// The supported values.
-        supported: &'static [&'static str],
-    },
-    /// An in-place strategy while the feature gate is off.
-    InPlaceDisabled,
-    /// `minimum` or `maximum` is negative.
-    NegativeCount(&'static str),
-    /// `maximum` is below `minimum`.
-    MaximumBelowMinimum {
-        minimum: i64,
-        at: Span,
-    },
-    /// `maxSurge` or `maxUnavailable`.
-    Budget(&'static str, RolloutBudgetError),
-    /// A label's or annotation's key.
-    LabelKey(&'static str, NameFault),
-    LabelValue(NameFault),
-    /// The total size of the annotations exceeds the limit.
-    AnnotationsTooLong(usize),
-    /// A taint key that Gardener sets itself.
-    ReservedTaint,
     /// Two Kubernetes versions cannot be compared because one does not parse.
     UnreadableVersion,
     /// A pool's Kubernetes version is newer than the control plane, or too old for it.
@@ -88,29 +53,6 @@ pub enum ShootErrorReason<'a> {
         at: Span,
         /// Whether the pool is newer.
         above: bool,
-    },
-    /// A volume's size is not `<number>Gi`.
-    VolumeSize,
-    /// `kubeletDataVolumeName` is not one of these data volumes.
-    UnknownDataVolume(Vec<&'a str>),
-    /// A CA bundle without a certificate.
-    CaBundle(CertificateFault),
-    /// A number or duration outside its range.
-    OutOfRange {
-        name: &'static str,
-        range: AllowedRange,
-    },
-    /// An in-place setting on a pool with rolling updates.
-    NeedsInPlace(&'static str),
-    Sysctl(SysctlError),
-    /// No pool may run system components.
-    NoSystemComponents,
-    /// None of the pools that share a set of zones is large enough for one node per zone.
-    TooFewNodes {
-        /// How many zones the last pool of the group lists.
-        zones: usize,
-        /// The names of the pools.
-        pools: Vec<&'a str>,
     },
 
     // Updates.
@@ -185,6 +127,8 @@ pub enum ShootErrorReason<'a> {
         /// The location of the limit in the profile.
         at: Span,
     },
+    /// The architecture is none of these.
+    UnknownArchitecture(&'static [&'static str]),
     /// The profile lacks the machine type.
     UnknownMachineType(Vec<&'a str>),
     /// The machine type of an unchanged pool was removed from a profile with capabilities, which
@@ -291,89 +235,12 @@ pub enum ProfileReferenceError {
 pub enum MissingShootField {
     /// `kubernetes.version`
     KubernetesVersion,
-    Region,
-    /// `provider.type`
-    ProviderType,
-    /// `machine.type`
-    MachineType,
     /// `machine.image`
     Image,
     /// `machine.image.name`
     ImageName,
     /// `machine.image.version`
     ImageVersion,
-    VolumeName,
-    /// The root volume of a pool with data volumes.
-    Volume,
-    /// The effect of a taint.
-    TaintEffect,
-    /// The type of a container runtime.
-    RuntimeType,
-    /// The value of a sysctl.
-    SysctlValue,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NameKind {
-    ProviderType,
-    Worker,
-    Volume,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DuplicateKind {
-    Worker,
-    DataVolume,
-    /// A taint, by key and effect.
-    Taint,
-    Runtime,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EnumeratedField {
-    Architecture,
-    UpdateStrategy,
-    /// The effect of a taint.
-    TaintEffect,
-    Cri,
-}
-
-/// Why `maxSurge` or `maxUnavailable` is invalid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RolloutBudgetError {
-    /// Neither a non-negative integer nor a percentage.
-    Malformed,
-    /// More than 100%.
-    TooMuch,
-    /// Set with a manual strategy.
-    Manual,
-    BothZero,
-}
-
-/// The allowed range of a number.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum AllowedRange {
-    NotNegative,
-    /// At least -1.
-    Priority,
-    /// Between 0 and 1, inclusive.
-    Share,
-    /// Limited by the pool's `maximum`.
-    AtMost {
-        most: i64,
-        /// Whether one machine is set aside for system components.
-        less_one: bool,
-    },
-}
-
-/// Why a sysctl key is invalid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SysctlError {
-    Malformed,
-    /// The key is too long.
-    TooLong,
-    /// A part of the key is too long.
-    PartTooLong,
 }
 
 /// Why a field is immutable.
@@ -523,36 +390,6 @@ impl<'a> ShootErrors<'a> {
     ) {
         if value.is_empty() {
             self.add_missing(path, value.span, field);
-        }
-    }
-
-    pub(super) fn require_one_of(
-        &mut self,
-        path: &Path<'_>,
-        value: Spanned<&'a str>,
-        what: EnumeratedField,
-        supported: &'static [&'static str],
-    ) {
-        if !supported.contains(&*value) {
-            let reason = ShootErrorReason::UnknownWord { what, supported };
-            self.add(ErrorType::NotSupported, path, value, reason);
-        }
-    }
-
-    /// Reports `value` if `key` is in `seen`, which maps keys to their first occurrence.
-    pub(super) fn require_unique<K: Ord>(
-        &mut self,
-        seen: &mut BTreeMap<K, Span>,
-        key: K,
-        path: &Path<'_>,
-        value: Spanned<&'a str>,
-        kind: DuplicateKind,
-    ) {
-        if let Some(first) = seen.get(&key) {
-            let reason = ShootErrorReason::Duplicate(kind, *first);
-            self.add(ErrorType::Duplicate, path, value, reason);
-        } else {
-            seen.insert(key, value.span);
         }
     }
 }

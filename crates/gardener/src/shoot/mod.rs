@@ -17,10 +17,10 @@ mod profile_switch;
 mod reference;
 mod rejection;
 mod request;
-mod statics;
 pub mod unknown_extensions;
 pub mod unmanaged;
 pub mod validation;
+mod versions;
 mod webhook;
 
 pub use admission::minimum_node_count;
@@ -32,9 +32,8 @@ pub use decision::{
 pub use defaulted_fields::{DefaultSource, DefaultedField, DefaultedValue, list_defaulted_fields};
 pub(crate) use defaults::apply_defaults;
 pub use error::{
-    AllowedRange, DuplicateKind, EnumeratedField, ImageCause, ImmutabilityReason, MachineTypeCause,
-    MissingShootField, NameKind, PoolSkipReason, ProfileReferenceError, ProfileSwitchError,
-    RolloutBudgetError, ShootError, ShootErrorReason, SysctlError,
+    ImageCause, ImmutabilityReason, MachineTypeCause, MissingShootField, PoolSkipReason,
+    ProfileReferenceError, ProfileSwitchError, ShootError, ShootErrorReason,
 };
 pub use pipeline::{AdmittedShoot, admit_shoot, default_shoot};
 pub use profile_fields::edit_depends_on_profile;

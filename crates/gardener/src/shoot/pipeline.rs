@@ -9,9 +9,8 @@ use crate::shoot::admission;
 use crate::shoot::error::{PoolSkipReason, ShootError, ShootErrorReason, ShootErrors};
 use crate::shoot::fields::WORKERS;
 use crate::shoot::request::{ProfileAvailability, ShootRequest, StoredShoot};
-use crate::shoot::statics;
 use crate::shoot::unmanaged::ImagePolicy;
-use crate::shoot::{apply_defaults, mutate, profile_switch, reference};
+use crate::shoot::{apply_defaults, mutate, profile_switch, reference, versions};
 
 /// A defaulted Shoot and its errors, by stage.
 #[derive(Debug)]
@@ -76,7 +75,7 @@ impl<'a> AdmittedShoot<'a> {
     }
 }
 
-/// Defaults a Shoot and validates its profile reference, versions and worker pools.
+/// Defaults a Shoot and validates it against its profile.
 #[must_use]
 pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> AdmittedShoot<'a> {
     admit_with_policy(written, request, ImagePolicy::Managed)
@@ -157,17 +156,16 @@ fn validate_defaulted<'a>(
 ) -> StageErrors<'a> {
     reference::synchronize_fields(shoot, old.map(|old| &old.shoot));
     let catalog = request.profile.catalog();
-    let context = statics::StaticContext {
+    let context = versions::StaticContext {
         old,
         is_update,
-        gates: request.gates,
         images,
         // The checks that depend on the release also need the profile.
         release: catalog.map_or(GardenerRelease::ASSUMED, |catalog| catalog.release),
         is_defaulted: !matches!(request.profile, ProfileAvailability::Absent { .. }),
     };
     let mut static_errors = ShootErrors::default();
-    statics::validate(shoot, context, &mut static_errors);
+    versions::validate(shoot, context, &mut static_errors);
 
     let mut errors = ShootErrors::default();
     if let (Some(old), Some((_, profile))) = (old, request.old) {

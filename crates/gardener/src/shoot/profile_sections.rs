@@ -75,29 +75,9 @@ impl ShootErrorReason<'_> {
             | Self::NoProfile
             | Self::Missing(_)
             | Self::RetiredProfileName
-            | Self::Name(..)
-            | Self::NameTooLong(..)
-            | Self::Duplicate(..)
-            | Self::Workerless(_)
-            | Self::UnknownWord { .. }
-            | Self::InPlaceDisabled
-            | Self::NegativeCount(_)
-            | Self::MaximumBelowMinimum { .. }
-            | Self::Budget(..)
-            | Self::LabelKey(..)
-            | Self::LabelValue(_)
-            | Self::AnnotationsTooLong(_)
-            | Self::ReservedTaint
+            | Self::UnknownArchitecture(_)
             | Self::UnreadableVersion
             | Self::Skew { .. }
-            | Self::VolumeSize
-            | Self::UnknownDataVolume(_)
-            | Self::CaBundle(_)
-            | Self::OutOfRange { .. }
-            | Self::NeedsInPlace(_)
-            | Self::Sysctl(_)
-            | Self::NoSystemComponents
-            | Self::TooFewNodes { .. }
             | Self::Immutable { .. }
             | Self::WorkersComeOrGo { .. }
             | Self::KubernetesStep { .. }

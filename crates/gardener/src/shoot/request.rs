@@ -1,8 +1,7 @@
-//! The inputs of Shoot admission: the profile, the old object and the feature gates.
+//! The inputs of Shoot admission: the profile and the old object.
 
 use std::collections::BTreeMap;
 
-use cpcap_base::config::Gates;
 use cpcap_base::model::shoot::{Shoot, Worker};
 
 use crate::shoot::catalog::{ProfileCatalog, index_by_key};
@@ -38,7 +37,6 @@ pub struct ShootRequest<'o, 'a> {
     pub old: Option<(&'o Shoot<'a>, ProfileAvailability<'o, 'a>)>,
     /// Whether the Shoot is known to be new.
     pub create: bool,
-    pub gates: Gates,
 }
 
 /// An old Shoot, defaulted as on create against its own profile.

@@ -282,7 +282,6 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
             (shoot, to_partial_availability(profiles.find_profile(item, shoot)))
         }),
         create: view.settings.operation == Operation::Create,
-        gates: view.settings.gates,
     };
     let mut admitted = shoot::admit_shoot(view.written, request);
     admitted.keep_parts(|parts| effective.unread(parts).is_none());

@@ -6,18 +6,15 @@ use cpcap_gardener::shoot::{ShootError, ShootErrorReason};
 use crate::rules::provider::{disallowed_in_shoot, unsupported_pool_setting};
 use crate::rules::shoot::view::ErrorView;
 use crate::rules::shoot::{
-    bad_node_count, bad_profile_reference, bad_rollout_budget, disabled_in_place_updates,
-    duplicate_name, forbidden_profile_move, immutable_field, inactive_kubernetes_version,
+    bad_profile_reference, forbidden_profile_move, immutable_field, inactive_kubernetes_version,
     incompatible_machine_image, internal_provider_config, kubernetes_skew, kubernetes_version_step,
-    lowered_image_version, malformed_ca_bundle, malformed_label, malformed_name, malformed_sysctl,
-    malformed_volume, missing_profile, missing_value, no_artifact, no_default_image,
-    no_room_for_system_components, node_limit_exceeded, other_provider_type,
-    pinned_control_plane_zones, repeated_zone, retired_profile_name, setting_out_of_range,
-    too_much_reserved, unfit_image_version, unfit_machine_type, unfit_volume_type,
-    unknown_access_restriction, unknown_image_version, unknown_kubernetes_version,
-    unknown_machine_type, unknown_region, unknown_volume_type, unknown_zone,
-    unmet_kubelet_constraint, unresolvable_kubernetes_version, unsupported_cri, unsupported_value,
-    volume_too_small, workerless_setting, workers_come_or_go,
+    lowered_image_version, missing_profile, missing_value, no_artifact, no_default_image,
+    node_limit_exceeded, other_provider_type, pinned_control_plane_zones, repeated_zone,
+    retired_profile_name, too_much_reserved, unfit_image_version, unfit_machine_type,
+    unfit_volume_type, unknown_access_restriction, unknown_image_version,
+    unknown_kubernetes_version, unknown_machine_type, unknown_region, unknown_volume_type,
+    unknown_zone, unmet_kubelet_constraint, unresolvable_kubernetes_version, unsupported_cri,
+    unsupported_value, volume_too_small, workers_come_or_go,
 };
 use crate::rules::{FindingBuilder, Rule, ShootView};
 
@@ -48,78 +45,12 @@ pub(crate) fn report_error<'a>(
         ShootErrorReason::RetiredProfileName => {
             (&retired_profile_name::RULE, retired_profile_name::report(view))
         }
-        ShootErrorReason::Name(kind, reason) => {
-            (&malformed_name::RULE, malformed_name::report(view, *kind, reason))
-        }
-        ShootErrorReason::NameTooLong(kind, most) => {
-            (&malformed_name::RULE, malformed_name::report_too_long(view, *kind, *most))
-        }
-        ShootErrorReason::Duplicate(kind, first) => {
-            (&duplicate_name::RULE, duplicate_name::report(view, *kind, *first))
-        }
-        ShootErrorReason::Workerless(name) => {
-            (&workerless_setting::RULE, workerless_setting::report(view, name))
-        }
-        ShootErrorReason::UnknownWord { what, supported } => {
-            (&unsupported_value::RULE, unsupported_value::report(view, *what, supported))
-        }
-        ShootErrorReason::InPlaceDisabled => {
-            (&disabled_in_place_updates::RULE, disabled_in_place_updates::report(view))
-        }
-        ShootErrorReason::NegativeCount(name) => {
-            (&bad_node_count::RULE, bad_node_count::report_negative(view, name))
-        }
-        ShootErrorReason::MaximumBelowMinimum { minimum, at } => (
-            &bad_node_count::RULE,
-            bad_node_count::report_maximum_below_minimum(view, *minimum, *at),
-        ),
-        ShootErrorReason::Budget(name, reason) => {
-            (&bad_rollout_budget::RULE, bad_rollout_budget::report(view, name, *reason))
-        }
-        ShootErrorReason::LabelKey(what, reason) => {
-            (&malformed_label::RULE, malformed_label::report_key(view, what, reason))
-        }
-        ShootErrorReason::LabelValue(reason) => {
-            (&malformed_label::RULE, malformed_label::report_value(view, reason))
-        }
-        ShootErrorReason::AnnotationsTooLong(bytes) => {
-            (&malformed_label::RULE, malformed_label::report_too_long(view, *bytes))
-        }
-        ShootErrorReason::ReservedTaint => {
-            (&malformed_label::RULE, malformed_label::report_reserved_taint(view))
-        }
         ShootErrorReason::UnreadableVersion => {
             (&kubernetes_skew::RULE, kubernetes_skew::report_incomparable(view))
         }
         ShootErrorReason::Skew { control_plane, at, above } => {
             (&kubernetes_skew::RULE, kubernetes_skew::report(view, control_plane, *at, *above))
         }
-        ShootErrorReason::VolumeSize => {
-            (&malformed_volume::RULE, malformed_volume::report_size(view))
-        }
-        ShootErrorReason::UnknownDataVolume(names) => {
-            (&malformed_volume::RULE, malformed_volume::report_unknown_name(view, names))
-        }
-        ShootErrorReason::CaBundle(reason) => {
-            (&malformed_ca_bundle::RULE, malformed_ca_bundle::report(view, reason))
-        }
-        ShootErrorReason::OutOfRange { name, range } => {
-            (&setting_out_of_range::RULE, setting_out_of_range::report(view, name, *range))
-        }
-        ShootErrorReason::NeedsInPlace(name) => {
-            (&setting_out_of_range::RULE, setting_out_of_range::report_needs_in_place(view, name))
-        }
-        ShootErrorReason::Sysctl(reason) => {
-            (&malformed_sysctl::RULE, malformed_sysctl::report(view, *reason))
-        }
-        ShootErrorReason::NoSystemComponents => (
-            &no_room_for_system_components::RULE,
-            no_room_for_system_components::report_no_pool(view)?,
-        ),
-        ShootErrorReason::TooFewNodes { zones, pools } => (
-            &no_room_for_system_components::RULE,
-            no_room_for_system_components::report_too_few_nodes(view, *zones, pools)?,
-        ),
 
         ShootErrorReason::Immutable { name, old, why, old_at } => {
             (&immutable_field::RULE, immutable_field::report(view, name, old, *why, *old_at))
@@ -174,6 +105,9 @@ pub(crate) fn report_error<'a>(
         }
         ShootErrorReason::NodeLimit { minimum, limit, at } => {
             (&node_limit_exceeded::RULE, node_limit_exceeded::report(view, *minimum, *limit, *at))
+        }
+        ShootErrorReason::UnknownArchitecture(supported) => {
+            (&unsupported_value::RULE, unsupported_value::report_architecture(view, supported))
         }
         ShootErrorReason::UnknownMachineType(compatible) => {
             (&unknown_machine_type::RULE, unknown_machine_type::report(view, compatible)?)

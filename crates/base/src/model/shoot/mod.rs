@@ -8,10 +8,7 @@ use crate::model::object::ObjectKind;
 use crate::model::quantity::Quantity;
 use crate::source::Span;
 
-pub use worker::{
-    ClusterAutoscaler, MachineControllerManager, UpdateStrategy, Volume, Worker, WorkerCri,
-    WorkerImage,
-};
+pub use worker::{UpdateStrategy, Volume, Worker, WorkerCri, WorkerImage};
 
 #[derive(Clone, Debug)]
 pub struct Shoot<'t> {
@@ -51,8 +48,6 @@ pub struct ShootProvider<'t> {
     pub provider_type: Spanned<&'t str>,
     pub infrastructure_config: Option<Box<ProviderConfig<'t>>>,
     pub control_plane_config: Option<Box<ProviderConfig<'t>>>,
-    /// `workersSettings`: the key, where the field is set.
-    pub workers_settings: Option<Span>,
     /// Whether `workersSettings.sshAccess` is set.
     pub has_ssh_access: bool,
 }
@@ -192,7 +187,6 @@ impl<'t> ShootProvider<'t> {
             provider_type: provider.field("type").string(),
             infrastructure_config: config("infrastructureConfig"),
             control_plane_config: config("controlPlaneConfig"),
-            workers_settings: settings.is_set().then(|| settings.at()),
             has_ssh_access: settings.field("sshAccess").is_set(),
         }
     }

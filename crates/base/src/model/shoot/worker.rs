@@ -1,12 +1,8 @@
 //! The typed worker pool. Undocumented fields correspond to the API field of the same name.
 
 use crate::model::cursor::{Cursor, IntOrString, Spanned};
-use crate::model::duration::Duration;
 use crate::model::shoot::{KubeletReservations, ProviderConfig, box_section};
 use crate::source::Span;
-
-/// The entries of a string-to-string map.
-pub(crate) type StringMapEntries<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
 
 /// A worker pool. Rare sections are boxed, because a landscape has tens of thousands of pools.
 #[derive(Clone, Debug)]
@@ -33,20 +29,9 @@ pub struct Worker<'t> {
     pub gpu: Option<Spanned<&'t str>>,
     pub volume: Option<Volume<'t>>,
     pub data_volumes: Spanned<Vec<Volume<'t>>>,
-    pub kubelet_data_volume: Spanned<Option<&'t str>>,
     pub zones: Spanned<Vec<Spanned<&'t str>>>,
     pub kubernetes: Option<Box<WorkerKubernetes<'t>>>,
     pub cri: Option<WorkerCri<'t>>,
-    pub labels: Spanned<StringMapEntries<'t>>,
-    pub annotations: Spanned<StringMapEntries<'t>>,
-    pub taints: Spanned<Vec<Taint<'t>>>,
-    pub sysctls: Spanned<StringMapEntries<'t>>,
-    pub ca_bundle: Spanned<Option<&'t str>>,
-    pub priority: Spanned<Option<i64>>,
-    pub cluster_autoscaler: Option<Box<ClusterAutoscaler>>,
-    pub machine_controller_manager: Option<Box<MachineControllerManager>>,
-    /// `systemComponents.allow`, if `systemComponents` is set.
-    pub system_components: Option<Spanned<bool>>,
     pub provider_config: Option<Box<ProviderConfig<'t>>>,
 }
 
@@ -98,38 +83,6 @@ pub struct ContainerRuntime<'t> {
     pub provider_config: Option<ProviderConfig<'t>>,
 }
 
-#[derive(Clone, Copy, Debug)]
-pub struct Taint<'t> {
-    /// The span of the list item's first entry.
-    pub at: Span,
-    pub key: Spanned<&'t str>,
-    pub value: Spanned<&'t str>,
-    pub effect: Spanned<&'t str>,
-}
-
-/// `clusterAutoscaler` of a worker pool.
-#[derive(Clone, Copy, Debug)]
-pub struct ClusterAutoscaler {
-    pub utilization_threshold: Spanned<Option<f64>>,
-    pub gpu_utilization_threshold: Spanned<Option<f64>>,
-    pub unneeded_time: Spanned<Option<Duration>>,
-    pub unready_time: Spanned<Option<Duration>>,
-    pub max_node_provision_time: Spanned<Option<Duration>>,
-}
-
-/// `machineControllerManager` of a worker pool.
-#[derive(Clone, Copy, Debug)]
-pub struct MachineControllerManager {
-    pub drain_timeout: Spanned<Option<Duration>>,
-    pub health_timeout: Spanned<Option<Duration>>,
-    pub creation_timeout: Spanned<Option<Duration>>,
-    pub max_evict_retries: Spanned<Option<i64>>,
-    pub in_place_update_timeout: Spanned<Option<Duration>>,
-    pub disable_health_timeout: Spanned<Option<bool>>,
-    pub preserve_timeout: Spanned<Option<Duration>>,
-    pub auto_preserve_failed_machine_max: Spanned<Option<i64>>,
-}
-
 /// How nodes get a new version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UpdateStrategy {
@@ -179,26 +132,9 @@ impl<'t> Worker<'t> {
             gpu: machine.field("gpu").object(|gpu| gpu.field("type").string()),
             volume: worker.field("volume").object(Volume::read),
             data_volumes: rare.field("dataVolumes").list(Volume::read),
-            kubelet_data_volume: rare.field("kubeletDataVolumeName").optional_string(),
             zones: worker.field("zones").list(Cursor::string),
             kubernetes: box_section(rare.field("kubernetes").object(WorkerKubernetes::read)),
             cri: rare.field("cri").object(WorkerCri::read),
-            labels: rare.field("labels").string_map(),
-            annotations: rare.field("annotations").string_map(),
-            taints: rare.field("taints").list(Taint::read),
-            sysctls: rare.field("sysctls").string_map(),
-            ca_bundle: rare.field("caBundle").optional_string(),
-            priority: rare.field("priority").integer(),
-            cluster_autoscaler: box_section(
-                rare.field("clusterAutoscaler").object(ClusterAutoscaler::read),
-            ),
-            machine_controller_manager: box_section(
-                rare.field("machineControllerManager").object(MachineControllerManager::read),
-            ),
-            system_components: rare.field("systemComponents").object(|node| {
-                let allow = node.field("allow").boolean();
-                Spanned::new(allow.unwrap_or(false), allow.span)
-            }),
             provider_config: box_section(ProviderConfig::read(rare)),
         }
     }
@@ -273,43 +209,6 @@ impl<'t> WorkerCri<'t> {
             at: cri.at(),
             name: cri.field("name").string(),
             container_runtimes: cri.field("containerRuntimes").list(runtime),
-        }
-    }
-}
-
-impl<'t> Taint<'t> {
-    fn read(taint: Cursor<'t>) -> Self {
-        let text = |name: &str| taint.field(name).string();
-        Self { at: taint.at(), key: text("key"), value: text("value"), effect: text("effect") }
-    }
-}
-
-impl ClusterAutoscaler {
-    fn read(options: Cursor<'_>) -> Self {
-        Self {
-            utilization_threshold: options.field("scaleDownUtilizationThreshold").number(),
-            gpu_utilization_threshold: options.field("scaleDownGpuUtilizationThreshold").number(),
-            unneeded_time: options.field("scaleDownUnneededTime").duration(),
-            unready_time: options.field("scaleDownUnreadyTime").duration(),
-            max_node_provision_time: options.field("maxNodeProvisionTime").duration(),
-        }
-    }
-}
-
-impl MachineControllerManager {
-    fn read(settings: Cursor<'_>) -> Self {
-        let duration = |name: &str| settings.field(name).duration();
-        Self {
-            drain_timeout: duration("machineDrainTimeout"),
-            health_timeout: duration("machineHealthTimeout"),
-            creation_timeout: duration("machineCreationTimeout"),
-            max_evict_retries: settings.field("maxEvictRetries").integer(),
-            in_place_update_timeout: duration("inPlaceUpdateTimeout"),
-            disable_health_timeout: settings.field("disableHealthTimeout").boolean(),
-            preserve_timeout: duration("machinePreserveTimeout"),
-            auto_preserve_failed_machine_max: settings
-                .field("autoPreserveFailedMachineMax")
-                .integer(),
         }
     }
 }

@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cpcap_analysis::forecast::{Component, ForecastSubject, Forecaster};
 use cpcap_analysis::landscape::DecodedObject;
-use cpcap_base::config::Gates;
 use cpcap_base::model::shoot::{Shoot, Worker};
 use cpcap_base::revisions::{Revisions, Side};
 use cpcap_base::source::{Place, Span};
@@ -63,7 +62,6 @@ pub(crate) fn shoot_changes<'a>(
         profile: new.availability(),
         old: Some((&previous, old.availability())),
         create: false,
-        gates: Gates::default(),
     };
     let admitted = admit_shoot(&written, request);
     let after = &admitted.shoot;

@@ -374,12 +374,7 @@ fn updated_states<'m>(
             let stored = default_shoot(&stored, profiles.old).shoot;
             sent.kubernetes_version.value = *stored.kubernetes_version;
         }
-        let request = ShootRequest {
-            profile,
-            old: Some((&stored, profiles.old)),
-            create: false,
-            gates: revisions.settings.gates,
-        };
+        let request = ShootRequest { profile, old: Some((&stored, profiles.old)), create: false };
         new.state(&admit_shoot(&sent, request).shoot)
     };
     let before = match shoot.scope {

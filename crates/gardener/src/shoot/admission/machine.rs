@@ -7,8 +7,8 @@ use cpcap_base::model::path::Path;
 use crate::capability::ARCHITECTURE;
 use crate::shoot::admission::MAX_LISTED;
 use crate::shoot::admission::pool::PoolAdmission;
-use crate::shoot::error::{EnumeratedField, MachineTypeCause, ShootErrorReason, ShootErrors};
-use crate::shoot::statics::ARCHITECTURES;
+use crate::shoot::defaults::ARCHITECTURES;
+use crate::shoot::error::{MachineTypeCause, ShootErrorReason, ShootErrors};
 
 impl<'a> PoolAdmission<'_, 'a> {
     /// Validates machine type, image and runtimes. After an error, independent checks still run and
@@ -16,13 +16,11 @@ impl<'a> PoolAdmission<'_, 'a> {
     pub(super) fn validate_machine(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
         let before = errors.list.len();
         let machine = path.field("machine");
-        errors.require_one_of(
-            &machine.field("architecture"),
-            self.architecture(),
-            EnumeratedField::Architecture,
-            ARCHITECTURES,
-        );
         let is_known = self.has_known_architecture();
+        if !is_known {
+            let reason = ShootErrorReason::UnknownArchitecture(ARCHITECTURES);
+            errors.add(NotSupported, &machine.field("architecture"), self.architecture(), reason);
+        }
         if is_known && !self.has_same_machine_type() {
             self.validate_machine_type(&machine, errors);
         }

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use cpcap_base::config::{Deployment, Preview};
+use cpcap_base::config::{Deployment, Gates, Preview};
 use cpcap_base::model::cursor::Cursor;
 use cpcap_base::model::object::ObjectKind;
 use cpcap_base::model::shoot::{Shoot, Worker};
@@ -39,6 +39,7 @@ pub(crate) struct ValidationRequest<'a> {
     pub provider: Option<&'a str>,
     /// Whether that extension rejects the machine image of a worker pool.
     pub image_rejected: bool,
+    pub gates: Gates,
     pub deployment: &'a Deployment,
     pub now: Time,
 }

@@ -158,7 +158,7 @@ pub(super) fn validate_removed_fields(context: &ValidationContext<'_, '_>) {
                 .restrict_from(removed.minor, field, "is forbidden")
                 .at_key(field)
                 .help(removed.help)
-                .remedy(removed.remedy);
+                .remedy(removed.remedy.clone());
         }
     });
 }
@@ -181,7 +181,7 @@ pub(super) fn warn_about_deprecations(context: &ValidationContext<'_, '_>) {
                 .flag(Deprecated, predicate)
                 .at_key(field)
                 .help(removed.help)
-                .remedy(removed.remedy);
+                .remedy(removed.remedy.clone());
         }
     });
     let operation = shoot.annotations.key(OPERATION);

@@ -448,6 +448,16 @@ impl<'a> ShootField<'a> {
         self.report(kind, Some(ErrorType::Forbidden), &predicate)
     }
 
+    /// Records an error with a whole `message`, for which the field's label is not enough.
+    pub(crate) fn reject(
+        &self,
+        kind: ViolationKind,
+        error_type: ErrorType,
+        message: String,
+    ) -> ViolationHandle<'a> {
+        self.report(kind, Some(error_type), &"").update(|violation| violation.message = message)
+    }
+
     pub(crate) fn required(&self, predicate: impl Display) -> ViolationHandle<'a> {
         self.report(ViolationKind::Missing, Some(ErrorType::Required), &predicate)
     }
@@ -598,6 +608,11 @@ impl ViolationHandle<'_> {
 
     pub(crate) fn error_type(self, error_type: ErrorType) -> Self {
         self.update(|violation| violation.error_type = Some(error_type))
+    }
+
+    /// Sets the rejected text, if that is not the field's value.
+    pub(crate) fn value(self, text: &str) -> Self {
+        self.update(|violation| violation.value = (!text.is_empty()).then(|| text.to_owned()))
     }
 
     /// Offers to remove the field.

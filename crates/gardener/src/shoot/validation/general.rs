@@ -14,7 +14,7 @@ use super::formats::{
 };
 use super::references::{RESOURCE_KINDS, validate_reference};
 use super::table::FieldRequirement::{
-    Custom, Filled, Format, NeedsWorkers, NoneOf, OneOf, Period, Unique,
+    Custom, Filled, Format, NeedsWorkers, NoneOf, NotEmpty, OneOf, Period, Unique,
 };
 use super::table::ValueBounds::ZeroOrBetween;
 use super::table::{CheckRow, check_rows, check_section, row};
@@ -29,6 +29,7 @@ pub(super) const CHECKS: &[ShootCheck] = &[
 ];
 
 const GENERAL: &[CheckRow] = &[
+    row(&["region"], NotEmpty).help("use a region listed in the profile"),
     row(&["purpose"], OneOf(SHOOT_PURPOSES)),
     row(&["seedName"], NoneOf(&[""], "omit it to let the scheduler choose")).error_type(Invalid),
     row(&["exposureClassName"], Format(DNS_SUBDOMAIN)),
@@ -85,6 +86,9 @@ const WORKERLESS: &[CheckRow] = &[row(
         "secretBindingName",
         "credentialsBindingName",
         "systemComponents",
+        "provider.infrastructureConfig",
+        "provider.controlPlaneConfig",
+        "provider.workersSettings",
         "networking.type",
         "networking.providerConfig",
         "networking.pods",
@@ -113,7 +117,7 @@ const DASHBOARD: &[CheckRow] = &[row(&["authenticationMode"], OneOf(&["token"]))
 
 fn validate_sections(context: &ValidationContext<'_, '_>) {
     let spec = context.new.spec;
-    check_section(spec, GENERAL);
+    check_rows(spec, GENERAL);
     check_section(spec.get("maintenance"), MAINTENANCE);
     check_section(spec, if context.new.is_workerless() { WORKERLESS } else { WITH_WORKERS });
 }

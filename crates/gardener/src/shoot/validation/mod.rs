@@ -1,4 +1,4 @@
-//! Validates the parts of a Shoot beyond its profile reference, versions and machines: networking,
+//! Validates the parts of a Shoot that do not depend on its profile: worker pools, networking,
 //! DNS, components, annotations, update rules and provider configuration
 //! (`docs/gardener/shoot-validation.md`).
 //!
@@ -24,6 +24,7 @@ mod kubelet;
 mod metadata;
 mod networking;
 mod operations;
+mod pools;
 mod quotas;
 mod references;
 mod rotation;
@@ -33,7 +34,6 @@ mod uncertain;
 mod update;
 mod version;
 mod violation;
-mod workers;
 
 pub use extensions::{ConfigSection, Extension, shoot_config_types};
 use std::collections::HashSet;
@@ -76,6 +76,12 @@ pub(super) fn validate_in_environment(
     let collector = request.build_collector(environment.preview);
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
+    context.run(&[
+        pools::validate_provider_type,
+        pools::validate_pools,
+        pools::validate_shared_sysctls,
+    ]);
+    let pool_violations = collector.take();
     validate_statically(&context);
     let skips_update_rules = context
         .old
@@ -87,7 +93,7 @@ pub(super) fn validate_in_environment(
         rotation::warn_about_rotation,
         admission::warn_about_name_length,
         networking::warn_about_pod_range,
-        workers::warn_about_preserved_machines,
+        pools::warn_about_preserved_machines,
         deprecations::check_pool_readiness,
     ]);
     admission::validate_admission(&context);
@@ -104,6 +110,8 @@ pub(super) fn validate_in_environment(
                 violation.reported_path.clone(),
             ))
     });
+    // Those of pools explain different faults of a name.
+    violations.splice(..0, pool_violations);
     let uncertain = uncertain::take_uncertain(&context, &mut violations);
     let outcome = ValidationOutcome { violations, skips_update_rules, provider_stopped_early };
     ValidationResult { outcome, uncertain, hazards: hazards::find_hazards(&context) }
@@ -117,7 +125,6 @@ fn validate_statically(context: &ValidationContext<'_, '_>) {
     context.run(&[
         dns::validate_dns,
         kubelet::validate_pool_kubelets,
-        workers::validate_shared_sysctls,
         self_hosted::validate_self_hosted,
         operations::validate_operations,
     ]);

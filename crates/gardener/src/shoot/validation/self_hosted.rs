@@ -10,6 +10,7 @@ use cpcap_base::release::Behavior;
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
 use super::formats::{DNS_LABEL, DNS_SUBDOMAIN, QUALIFIED_NAME};
+use super::pools::allows_system_components;
 use super::references::{WORKLOAD_IDENTITY, credentials_kinds, reference_kind, validate_reference};
 use super::table::FieldRequirement::{Custom, Format, NotEmpty, OneOf};
 use super::table::{CheckRow, check_rows, check_section, row};
@@ -70,7 +71,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     }
     for pool in shoot.workers.items() {
         let components = pool.get("systemComponents");
-        let is_allowed = !components.is_set() || components.get("allow").is_true();
+        let is_allowed = allows_system_components(pool);
         if !is_allowed
             && pool.has("controlPlane")
             && context.has_behavior(Behavior::ControlPlaneSystemComponents)

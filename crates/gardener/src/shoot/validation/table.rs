@@ -8,7 +8,7 @@ use cpcap_base::model::quantity::Quantity;
 
 use super::field::{SeenValues, ShootField, ViolationHandle, split_path};
 use super::formats::StringFormat;
-use super::violation::ViolationKind::{Disallowed, OutOfRange, Workerless};
+use super::violation::ViolationKind::{self, Disallowed, OutOfRange, Workerless};
 
 /// One requirement for one or more fields.
 #[derive(Clone, Copy)]
@@ -19,6 +19,8 @@ pub(super) struct CheckRow {
     checks_unset: bool,
     error_type: Option<ErrorType>,
     reported_path: Option<&'static str>,
+    kind: Option<ViolationKind>,
+    help: Option<&'static str>,
 }
 
 #[derive(Clone, Copy)]
@@ -57,6 +59,8 @@ pub(super) const fn row(paths: &'static [&'static str], requirement: FieldRequir
         checks_unset: matches!(requirement, FieldRequirement::NotEmpty),
         error_type: None,
         reported_path: None,
+        kind: None,
+        help: None,
     }
 }
 
@@ -69,6 +73,17 @@ impl CheckRow {
 
     pub(crate) const fn error_type(mut self, error_type: ErrorType) -> Self {
         self.error_type = Some(error_type);
+        self
+    }
+
+    /// Selects another rule than that of the requirement.
+    pub(crate) const fn kind(mut self, kind: ViolationKind) -> Self {
+        self.kind = Some(kind);
+        self
+    }
+
+    pub(crate) const fn help(mut self, help: &'static str) -> Self {
+        self.help = Some(help);
         self
     }
 
@@ -118,9 +133,11 @@ pub(super) fn check_rows(section: ShootField<'_>, rows: &[CheckRow]) {
             let mut seen = None;
             let mut check = |field| {
                 let violation = row.requirement.check(field, &mut seen);
-                if let Some(error_type) = row.error_type {
-                    violation.error_type(error_type);
-                }
+                violation.update(|violation| {
+                    violation.error_type = row.error_type.or(violation.error_type);
+                    violation.kind = row.kind.unwrap_or(violation.kind);
+                    violation.help = row.help.map(str::to_owned).or(violation.help.take());
+                });
                 if let Some(path) = row.reported_path {
                     violation.reported_as(section.get(path));
                 }

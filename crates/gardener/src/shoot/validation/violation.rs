@@ -36,6 +36,16 @@ pub enum ViolationKind {
     Unsupported,
     OutOfRange,
     Duplicate,
+    /// A duplicate in the lists of worker pools.
+    DuplicateName,
+    NodeCount,
+    RolloutBudget,
+    SystemComponents,
+    DisabledInPlace,
+    Label,
+    Sysctl,
+    CaBundle,
+    Volume,
     TooManyVolumes,
     Disallowed,
     Conflict,
@@ -76,14 +86,18 @@ pub struct RelatedField {
 }
 
 /// A mechanical edit that resolves a violation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remedy {
     /// Remove a field that has no effect.
     RemoveUnused,
     /// Remove a field, which may change how the cluster behaves.
     Remove,
+    /// Remove the list item that has the field.
+    RemoveItem,
     RenameKey(&'static str),
     ReplaceValue(&'static str),
+    /// Refer to this name, which the manifest defines.
+    ReplaceReference(String),
     /// Replace `cloudProfileName` with `cloudProfile`.
     UseProfileReference,
     /// Replace `secretName` with `credentialsRef`.

@@ -1,7 +1,4 @@
-//! Decided by [`cpcap_gardener::shoot::statics::pool::validate_strategy`].
-
-use crate::rules::FindingBuilder;
-use crate::rules::shoot::view::ErrorView;
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::DisabledInPlace`].
 
 rule! {
     name: "shoot/disabled-in-place-updates",
@@ -10,14 +7,4 @@ rule! {
     origin: Static,
     severity: Error,
     check: ShootError,
-}
-
-pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
-    let message = format!(
-        "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",
-        view.describe_pool()
-    );
-    let help = "use `AutoRollingUpdate`. If your Gardener installation enables the gate, pass \
-                `--feature-gate InPlaceNodeUpdates=true`";
-    view.report(message).help(help)
 }

@@ -1,10 +1,4 @@
-//! Decided by the callers of [`cpcap_gardener::shoot::error::ShootErrors::require_unique`].
-
-use cpcap_base::source::Span;
-use cpcap_gardener::shoot::DuplicateKind;
-
-use crate::rules::FindingBuilder;
-use crate::rules::shoot::view::ErrorView;
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::DuplicateName`].
 
 rule! {
     name: "shoot/duplicate-name",
@@ -14,24 +8,4 @@ rule! {
     severity: Error,
     check: ShootError,
     reads: Pool(&[]),
-}
-
-pub(crate) fn report(view: &ErrorView<'_>, kind: DuplicateKind, first: Span) -> FindingBuilder {
-    let name = view.quoted_value();
-    let (message, help) = match kind {
-        DuplicateKind::Worker => {
-            (format!("two worker pools have the name {name}"), "give each pool its own name")
-        }
-        DuplicateKind::DataVolume => {
-            (format!("two data volumes have the name {name}"), "give each data volume its own name")
-        }
-        DuplicateKind::Taint => (
-            format!("the pool has the taint {name} twice with the same effect"),
-            "remove one of the two",
-        ),
-        DuplicateKind::Runtime => {
-            (format!("the pool has the container runtime {name} twice"), "remove one of the two")
-        }
-    };
-    view.report(message).help(help).also(first, "first used here")
 }

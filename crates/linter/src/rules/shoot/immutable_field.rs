@@ -1,7 +1,7 @@
 //! Decided by:
 //!
-//! - [`cpcap_gardener::shoot::statics::update::require_unchanged`]
-//! - [`cpcap_gardener::shoot::statics::update::validate_in_place_update`]
+//! - [`cpcap_gardener::shoot::versions::update::require_unchanged`]
+//! - [`cpcap_gardener::shoot::versions::update::validate_in_place_update`]
 //! - each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Immutable`]
 
 use cpcap_base::source::Span;

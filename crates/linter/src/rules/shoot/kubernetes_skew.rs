@@ -1,7 +1,7 @@
 //! Decided by:
 //!
-//! - [`cpcap_gardener::shoot::statics::pool::validate_version_skew`]
-//! - [`cpcap_gardener::shoot::statics::update::KubernetesVersionChange::validate`]
+//! - [`cpcap_gardener::shoot::versions::validate_version_skew`]
+//! - [`cpcap_gardener::shoot::versions::update::KubernetesVersionChange::validate`]
 
 use cpcap_base::source::Span;
 

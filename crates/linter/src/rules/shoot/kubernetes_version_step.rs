@@ -1,4 +1,4 @@
-//! Decided by [`cpcap_gardener::shoot::statics::update::KubernetesVersionChange::validate`].
+//! Decided by [`cpcap_gardener::shoot::versions::update::KubernetesVersionChange::validate`].
 
 use cpcap_base::message::Message;
 use cpcap_base::model::version::Version;

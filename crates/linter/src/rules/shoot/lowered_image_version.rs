@@ -1,4 +1,4 @@
-//! Decided by [`cpcap_gardener::shoot::statics::update::reject_image_downgrade`].
+//! Decided by [`cpcap_gardener::shoot::versions::update::reject_image_downgrade`].
 
 use cpcap_base::release::Behavior;
 

@@ -23,11 +23,6 @@ pub(crate) fn report(view: &ErrorView<'_>, field: MissingShootField) -> FindingB
             "the Kubernetes version",
             "use a version listed in the profile, such as `version: 1.33.1`",
         ),
-        MissingShootField::Region => ("the region", "use a region listed in the profile"),
-        MissingShootField::ProviderType => ("the provider type", "write the `type` of the profile"),
-        MissingShootField::MachineType => {
-            ("the machine type", "use a machine type listed in the profile")
-        }
         MissingShootField::Image => ("the machine image", "use an image listed in the profile"),
         MissingShootField::ImageName => (
             "the machine image name",
@@ -35,23 +30,6 @@ pub(crate) fn report(view: &ErrorView<'_>, field: MissingShootField) -> FindingB
         ),
         MissingShootField::ImageVersion => {
             ("the machine image version", "write a version of the image, exactly as in the profile")
-        }
-        MissingShootField::VolumeName => {
-            ("the volume name", "give it a short name; a root volume needs none")
-        }
-        MissingShootField::Volume => (
-            "the root volume (required with data volumes)",
-            "add `volume: {size: 50Gi}` with a volume type listed in the profile",
-        ),
-        MissingShootField::TaintEffect => {
-            ("the taint effect", "write `NoSchedule`, `PreferNoSchedule` or `NoExecute`")
-        }
-        MissingShootField::RuntimeType => (
-            "the container runtime type",
-            "use a container runtime that the image version supports",
-        ),
-        MissingShootField::SysctlValue => {
-            ("the sysctl value", "write a value, or remove the entry")
         }
     };
     let owner = view.pool_suffix();

@@ -8,9 +8,11 @@ use cpcap_edit::{find_owner, remove_field, rename_key, scalar_to_reference};
 use cpcap_gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
 use super::{
-    blocked_update, conflicting_settings, deprecated_setting, duplicate_value, forbidden_setting,
-    immutable_field, invalid_network_range, invalid_operation, invalid_provider_config,
-    malformed_kubernetes_version, malformed_name, malformed_value, missing_value, name_too_long,
+    bad_node_count, bad_rollout_budget, blocked_update, conflicting_settings, deprecated_setting,
+    disabled_in_place_updates, duplicate_name, duplicate_value, forbidden_setting, immutable_field,
+    invalid_network_range, invalid_operation, invalid_provider_config, malformed_ca_bundle,
+    malformed_kubernetes_version, malformed_label, malformed_name, malformed_sysctl,
+    malformed_value, malformed_volume, missing_value, name_too_long, no_room_for_system_components,
     overdue_rotation, setting_out_of_range, too_many_volumes, unavailable_in_version,
     unknown_feature, unknown_zone, unsupported_value, upgrade_blocker, workerless_setting,
     zone_without_subnet,
@@ -27,6 +29,15 @@ fn rule_for(kind: ViolationKind) -> &'static Rule {
         ViolationKind::Unsupported => &unsupported_value::RULE,
         ViolationKind::OutOfRange => &setting_out_of_range::RULE,
         ViolationKind::Duplicate => &duplicate_value::RULE,
+        ViolationKind::DuplicateName => &duplicate_name::RULE,
+        ViolationKind::NodeCount => &bad_node_count::RULE,
+        ViolationKind::RolloutBudget => &bad_rollout_budget::RULE,
+        ViolationKind::SystemComponents => &no_room_for_system_components::RULE,
+        ViolationKind::DisabledInPlace => &disabled_in_place_updates::RULE,
+        ViolationKind::Label => &malformed_label::RULE,
+        ViolationKind::Sysctl => &malformed_sysctl::RULE,
+        ViolationKind::CaBundle => &malformed_ca_bundle::RULE,
+        ViolationKind::Volume => &malformed_volume::RULE,
         ViolationKind::TooManyVolumes => &too_many_volumes::RULE,
         ViolationKind::Disallowed => &forbidden_setting::RULE,
         ViolationKind::Conflict => &conflicting_settings::RULE,
@@ -54,6 +65,11 @@ pub(crate) fn report_violation(
     has_upgrade_target: bool,
     findings: &mut Vec<Finding>,
 ) {
+    if violation.kind == ViolationKind::SystemComponents
+        && !no_room_for_system_components::is_certain(item)
+    {
+        return;
+    }
     let rule = rule_for(violation.kind);
     report_violation_as(rule, violation, item, old, has_upgrade_target, findings);
 }
@@ -85,9 +101,13 @@ pub(crate) fn report_violation_as(
         };
         report = report.also_in(Place { file, span: related.span }, related.label);
     }
+    let written = Spanned::new(violation.value.as_deref().unwrap_or_default(), violation.span);
     if let Some(Remedy::ReplaceValue(value)) = violation.remedy {
-        let written = Spanned::new(violation.value.as_deref().unwrap_or_default(), violation.span);
         report = edit::add_name_fix(report, item.text, written, Some(value));
+    } else if let Some(Remedy::ReplaceReference(name)) = &violation.remedy {
+        report = edit::propose_reference(report, item.text, written, Some(name));
+    } else if violation.remedy == Some(Remedy::RemoveItem) {
+        report = report.removable_item();
     } else if let Some((title, edits)) = edit_field(violation, item) {
         // A suggested spelling is a guess, and most removals change how the cluster behaves.
         let needs_review = violation.remedy == Some(Remedy::Remove)
@@ -118,7 +138,7 @@ pub(crate) fn report_violation_as(
 
 /// Returns the title and edits of a fix that removes or replaces a field.
 fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String, Vec<Edit>)> {
-    let remedy = violation.remedy?;
+    let remedy = violation.remedy.as_ref()?;
     let path = &violation.manifest_path;
     let tree = &item.document.tree;
     let text = item.text;
@@ -126,9 +146,9 @@ fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String
     let name = path.last_name();
     let entry = tree.get(map, name)?;
     let remove = || Some((format!("remove `{name}`"), vec![remove_field(path, item)?]));
-    let (key, fields): (_, &[(&str, &str)]) = match remedy {
+    let (key, fields): (_, &[(&str, &str)]) = match *remedy {
         Remedy::Remove | Remedy::RemoveUnused => return remove(),
-        Remedy::ReplaceValue(_) => return None,
+        Remedy::ReplaceValue(_) | Remedy::ReplaceReference(_) | Remedy::RemoveItem => return None,
         Remedy::RenameKey(key) => (key, &[]),
         Remedy::UseProfileReference => ("cloudProfile", &[("kind", "CloudProfile")]),
         Remedy::UseCredentialsReference => {

@@ -1,10 +1,4 @@
-//! Decided by:
-//!
-//! - [`cpcap_gardener::shoot::statics::validate_provider`]
-//! - [`cpcap_gardener::shoot::validation::table::FieldRequirement::check`]
-
-use crate::rules::FindingBuilder;
-use crate::rules::shoot::view::ErrorView;
+//! Decided by each use of [`cpcap_gardener::shoot::validation::violation::ViolationKind::Workerless`].
 
 rule! {
     name: "shoot/workerless-setting",
@@ -13,11 +7,4 @@ rule! {
     origin: Static,
     severity: Error,
     check: ShootError,
-}
-
-pub(crate) fn report(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
-    let message = format!("`{name}` is not allowed in a Shoot without worker pools");
-    view.report(message)
-        .needs("spec.provider.workers")
-        .help("remove it, or add a worker pool under `provider.workers`")
 }

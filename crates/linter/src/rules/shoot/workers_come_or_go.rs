@@ -1,7 +1,7 @@
 //! Decided by:
 //!
 //! - [`cpcap_gardener::shoot::pipeline::reject_worker_removal`]
-//! - [`cpcap_gardener::shoot::statics::update::validate`]
+//! - [`cpcap_gardener::shoot::versions::update::validate`]
 
 use crate::rules::FindingBuilder;
 use crate::rules::shoot::view::ErrorView;

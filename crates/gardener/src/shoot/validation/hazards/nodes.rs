@@ -153,9 +153,10 @@ pub(super) fn check_creation_timeout(context: &ValidationContext<'_, '_>) {
 /// A pool's `sysctls` and `kubelet` each replace the cluster's as a whole.
 pub(super) fn check_sysctls(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
-    let mut checks_shared = shoot.defaulted.provider.workers_settings.is_some()
-        && shoot.provider.read().field("workersSettings").field("sysctls").is_set();
-    if !checks_shared && shoot.defaulted.workers.iter().all(|worker| worker.sysctls.is_empty()) {
+    let mut checks_shared =
+        shoot.provider.read().field("workersSettings").field("sysctls").is_set();
+    let has_own = |pool: ShootField<'_>| context.collector.isolate(|| pool.has("sysctls"));
+    if !checks_shared && !shoot.workers.items().any(has_own) {
         return;
     }
     for pool in shoot.workers.items() {

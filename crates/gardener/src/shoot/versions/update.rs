@@ -12,7 +12,7 @@ use cpcap_base::release::Behavior;
 use crate::shoot::error::{ImmutabilityReason, ShootErrorReason, ShootErrors};
 use crate::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS, read_or_empty};
 use crate::shoot::request::StoredShoot;
-use crate::shoot::statics::StaticContext;
+use crate::shoot::versions::StaticContext;
 
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
