@@ -141,4 +141,5 @@ nav:
       - development/benchmarks.md
       - development/manual.md
       - development/dependencies.md
+      - development/gardener-release.md
       - development/releasing.md

@@ -156,6 +156,10 @@ pub enum CoverageGap {
     UnanalyzedField,
     /// cpcap has no rules for the extension whose configuration the change adds, or has to match.
     UnknownExtension,
+    /// An object of Gardener's API group changes, whose kind cpcap does not validate.
+    UnknownKind,
+    /// The selected Gardener release is outside the range that cpcap knows.
+    UnknownRelease,
     /// The target branch has changed a Gardener object since the merge base.
     ChangedTarget,
     /// The clone lacks the target branch.
@@ -204,6 +208,8 @@ impl CoverageGap {
             | Self::OverruledError
             | Self::UncheckedPromotion
             | Self::UnknownExtension
+            | Self::UnknownKind
+            | Self::UnknownRelease
             | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion | Self::UnusedBinding => {

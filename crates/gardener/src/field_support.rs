@@ -14,7 +14,7 @@
 //! - Anything else is an error.
 //!
 //! A field is misplaced if an enclosing or adjacent object has a field of that name which accepts
-//! the value. In an extension's configuration, and after 1.156, a misplaced field may be new too.
+//! the value. In an extension's configuration, and in an unknown release, a misplaced field may be new too.
 
 use cpcap_base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
 use cpcap_base::model::cursor::Cursor;
@@ -258,10 +258,10 @@ impl FieldClassifier<'_> {
         adjacent.or_else(distant).map(|known| known.path)
     }
 
-    /// Extensions move fields between their versions, and so may a release that is not described.
+    /// Extensions move fields between their versions, and so may a release that cpcap does not know.
     fn is_misplaced(&self, field: &UnknownField) -> bool {
         field.section.extension.is_none()
-            && !self.release.is_newer_than_described()
+            && !self.release.is_newer_than_known()
             && self.find_intended_path(field).is_some()
     }
 

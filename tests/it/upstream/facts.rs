@@ -148,8 +148,8 @@ fn gardener_feature_gates_agree() {
 #[test]
 fn kubernetes_feature_tables_are_current() {
     let (release, facts) = all_facts().into_iter().max_by_key(|(release, _)| *release).unwrap();
-    if release < GardenerRelease::NEWEST {
-        assert!(fresh_recording().is_some(), "{} is not recorded", GardenerRelease::NEWEST);
+    if release < GardenerRelease::RECORDED {
+        assert!(fresh_recording().is_some(), "{} is not recorded", GardenerRelease::RECORDED);
         return;
     }
     let path = root().join("crates/gardener/src/shoot/validation/feature_tables.rs");

@@ -21,10 +21,15 @@ pub const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 pub const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
 /// The same for the Kubernetes versions, which the controller replaces.
 pub const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesUpdate }}";
+/// Stands in for all images and the `providerConfig`, which the controller leaves as they are stored.
+pub const PAUSED_IMAGES: &str = "{{ machineImagesPaused }}";
+pub const CONTROLLER_MARKERS: [&str; 3] =
+    [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, PAUSED_IMAGES];
 pub const SYNCHRONIZED_HELP: &str =
     "use `--stored FILE` or `--live` to get the entries that the ManagedCloudProfile synchronizes";
 /// Stands in for fields that cannot be separated from possibly secret text.
 pub const WITHHELD: &str = "{{ withheld }}";
+const PAUSE_FIELD: &str = "machineImagesPaused";
 /// How many levels of YAML inside strings are parsed.
 const MAX_DEPTH: usize = 3;
 
@@ -67,7 +72,7 @@ pub(crate) fn extract_texts(document: &str) -> Vec<String> {
 
 /// Returns whether a placeholder is one that the extraction has inserted.
 pub fn is_generated_placeholder(text: &str) -> bool {
-    [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD].contains(&text)
+    CONTROLLER_MARKERS.contains(&text) || text == WITHHELD
 }
 
 /// Returns whether an object holds copies of a Shoot and its profile for the extensions in a seed.
@@ -259,7 +264,10 @@ fn quotable_text(document: &YamlDocument<'_>, text: &str) -> String {
 fn to_cloud_profile(managed: &Json) -> Json {
     let mut spec = managed["spec"]["cloudProfile"].clone();
     let updates = managed["spec"]["machineImageUpdates"].as_array();
-    if updates.is_some_and(|updates| !updates.is_empty()) && spec.is_object() {
+    if managed["spec"][PAUSE_FIELD] == true && spec.is_object() {
+        spec["machineImages"] = json!([PAUSED_IMAGES]);
+        spec["providerConfig"] = json!(PAUSED_IMAGES);
+    } else if updates.is_some_and(|updates| !updates.is_empty()) && spec.is_object() {
         mark_images_incomplete(&mut spec);
         match &mut spec["providerConfig"] {
             config @ Json::Object(_) => mark_images_incomplete(config),

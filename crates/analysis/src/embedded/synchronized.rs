@@ -7,7 +7,7 @@ use cpcap_base::source::{Embedding, FileId, Place, Sources};
 use cpcap_base::yaml;
 use serde_json::Value as Json;
 
-use super::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
+use super::{CONTROLLER_MARKERS, PAUSED_IMAGES, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
 use crate::landscape::{InputFile, Landscape, parse_files};
 
 const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
@@ -32,20 +32,58 @@ pub fn add_synchronized_entries(old: &[InputFile], current: &[InputFile], source
     let stored = read_stored_profiles(current, sources);
     for (file, profile) in before.iter().chain(&after) {
         let is_namesake = |other: &&Json| other["metadata"]["name"] == profile["metadata"]["name"];
-        let Some(export) = stored.iter().find(is_namesake) else { continue };
+        let Some(export) = stored.iter().find(is_namesake) else {
+            pause_at_base(*file, profile, old, sources);
+            continue;
+        };
         let [old, new] = [&before, &after].map(|profiles| {
             let namesakes = profiles.iter().map(|(_, other)| other).filter(is_namesake);
             namesakes.flat_map(list_image_versions).collect::<HashSet<_>>()
         });
         let mut profile = profile.clone();
         add_kubernetes_versions(&mut profile, export);
+        add_paused_images(&mut profile, export);
         // The export does not show whether the controller adds a version that the change removes.
         let is_synchronized = after.iter().any(|(_, other)| is_namesake(&other));
         if (!is_synchronized || old.is_subset(&new)) && export["spec"]["machineImages"].is_array() {
             add_images(&mut profile, export);
         }
-        if let Ok(text) = yaml::write(&profile) {
-            sources.add_synchronized_entries(*file, text, !has_marker(&profile));
+        replace_profile(*file, &profile, sources);
+    }
+}
+
+fn replace_profile(file: FileId, profile: &Json, sources: &mut Sources) {
+    if let Ok(text) = yaml::write(profile) {
+        sources.add_synchronized_entries(file, text, !has_marker(profile));
+    }
+}
+
+/// A change that pauses the images leaves those of the `old` revision in place.
+fn pause_at_base(file: FileId, profile: &Json, old: &[InputFile], sources: &mut Sources) {
+    if !is_paused(profile) {
+        return;
+    }
+    let embedded =
+        old.iter().map(|input| sources.get(input.file)).filter(|source| source.embedding.is_some());
+    let mut objects = embedded.filter_map(|source| yaml::read(source.text()).first()?.to_json());
+    let is_namesake = |other: &Json| {
+        other["kind"] == profile["kind"] && other["metadata"]["name"] == profile["metadata"]["name"]
+    };
+    if let Some(previous) = objects.find(is_namesake).filter(|previous| !is_paused(previous)) {
+        let mut profile = profile.clone();
+        add_paused_images(&mut profile, &previous);
+        replace_profile(file, &profile, sources);
+    }
+}
+
+fn is_paused(profile: &Json) -> bool {
+    profile["spec"]["providerConfig"] == PAUSED_IMAGES
+}
+
+fn add_paused_images(profile: &mut Json, stored: &Json) {
+    if is_paused(profile) {
+        for name in ["machineImages", "providerConfig"] {
+            profile["spec"][name] = stored["spec"][name].clone();
         }
     }
 }
@@ -55,7 +93,7 @@ fn has_marker(value: &Json) -> bool {
     match value {
         Json::Array(items) => items.iter().any(has_marker),
         Json::Object(fields) => fields.values().any(has_marker),
-        value => *value == SYNCHRONIZED_IMAGES || *value == SYNCHRONIZED_VERSIONS,
+        value => CONTROLLER_MARKERS.iter().any(|marker| value == marker),
     }
 }
 

@@ -22,11 +22,12 @@ pub const CREDENTIALS_BINDING: &str = "CredentialsBinding";
 pub const SECRET_BINDING: &str = "SecretBinding";
 pub const PROJECT: &str = "Project";
 pub const CONTROLLER_REGISTRATION: &str = "ControllerRegistration";
+pub const EXTENSION_PROFILE: &str = "ExtensionProfile";
 /// The kind from which gardener-operator generates a ControllerRegistration.
 pub(crate) const OPERATOR_EXTENSION: &str = "Extension";
 
 /// The API group of each kind that says something about a Shoot.
-const GROUPS: [(&str, &str); 9] = [
+const GROUPS: [(&str, &str); 10] = [
     (SHOOT, "core.gardener.cloud"),
     (CONFIG_MAP, ""),
     (SECRET, ""),
@@ -35,6 +36,7 @@ const GROUPS: [(&str, &str); 9] = [
     (SECRET_BINDING, "core.gardener.cloud"),
     (PROJECT, "core.gardener.cloud"),
     (CONTROLLER_REGISTRATION, "core.gardener.cloud"),
+    (EXTENSION_PROFILE, "core.gardener.cloud"),
     (OPERATOR_EXTENSION, "operator.gardener.cloud"),
 ];
 

@@ -2,7 +2,11 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::model::object::is_of_group;
+use cpcap_gardener::shoot::validation::BindingQuota;
+
 use crate::landscape::{Landscape, ParsedFile};
+use crate::neighbors::bindings::BoundObject;
 use crate::neighbors::object::{
     CREDENTIALS_BINDING, InputObject, PROJECT, SECRET_BINDING, SHOOT, list_objects, literal,
 };
@@ -15,8 +19,10 @@ const PROJECT_LABEL: &str = "project.gardener.cloud/name";
 pub struct ProjectFacts<'a> {
     /// By namespace.
     names: HashMap<&'a str, &'a str>,
-    /// The first Quota of each binding, by kind, namespace and name.
-    quotas: HashMap<[&'a str; 3], Option<&'a str>>,
+    /// The Quotas of each binding, by kind, namespace and name.
+    quotas: HashMap<[&'a str; 3], Vec<BoundObject<'a>>>,
+    /// The `clusterLifetimeDays` of each Quota, by namespace and name.
+    lifetimes: HashMap<[&'a str; 2], Option<i64>>,
 }
 
 impl<'a> ProjectFacts<'a> {
@@ -36,13 +42,20 @@ impl<'a> ProjectFacts<'a> {
                 }
             }
             if object.is_neighbor && [CREDENTIALS_BINDING, SECRET_BINDING].contains(&object.kind) {
-                let quota = object.read_quotas().and_then(|quotas| Some(quotas.first()?.name));
-                let kept = facts
-                    .quotas
-                    .entry([object.kind, object.namespace, object.name])
-                    .or_insert(quota);
+                let quotas = object.read_quotas().unwrap_or_default();
+                let key = [object.kind, object.namespace, object.name];
                 // Bindings of one name may belong to different gardens.
-                *kept = kept.and(quota);
+                facts
+                    .quotas
+                    .entry(key)
+                    .and_modify(|kept| kept.retain(|quota| quotas.contains(quota)))
+                    .or_insert(quotas);
+            }
+            if object.kind == "Quota" && is_of_group(*object.get("apiVersion").string()) {
+                let days = *object.get("spec.clusterLifetimeDays").integer();
+                // Of several definitions, the most generous rejects the fewest Shoots.
+                let kept = facts.lifetimes.entry([object.namespace, object.name]).or_insert(days);
+                *kept = kept.zip(days).map(|(kept, days)| kept.max(days));
             }
         }
         facts
@@ -52,13 +65,19 @@ impl<'a> ProjectFacts<'a> {
         self.names.get(namespace).copied()
     }
 
-    /// Returns the name of a Quota that the binding of a Shoot lists.
-    pub fn find_quota(&self, shoot: InputObject<'a>) -> Option<&'a str> {
+    /// Returns the Quota of a Shoot's binding that allows the shortest lifetime, or else the first.
+    pub fn find_quota(&self, shoot: InputObject<'a>) -> Option<BindingQuota<'a>> {
         let references = [ShootReference::SECRET_BINDING, ShootReference::CREDENTIALS_BINDING];
-        references.iter().filter(|_| !self.quotas.is_empty()).find_map(|reference| {
-            let name = literal(shoot.get(reference.path))?;
-            *self.quotas.get(&[reference.kinds.first()?, shoot.namespace, name])?
-        })
+        let quotas =
+            references.iter().filter(|_| !self.quotas.is_empty()).find_map(|reference| {
+                let name = literal(shoot.get(reference.path))?;
+                self.quotas.get(&[reference.kinds.first()?, shoot.namespace, name])
+            })?;
+        let quotas = quotas.iter().map(|quota| BindingQuota {
+            name: quota.name,
+            lifetime_days: self.lifetimes.get(&[quota.namespace, quota.name]).copied().flatten(),
+        });
+        quotas.min_by_key(|quota| quota.lifetime_days.unwrap_or(i64::MAX))
     }
 }
 

@@ -279,7 +279,8 @@ impl<'t> ExpirableVersion<'t> {
     }
 
     /// Reads a version with its life cycle.
-    pub(crate) fn read(node: Cursor<'t>) -> Self {
+    #[doc(hidden)]
+    pub fn read(node: Cursor<'t>) -> Self {
         Self {
             at: node.at(),
             node: node.node(),

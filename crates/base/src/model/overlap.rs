@@ -47,6 +47,9 @@ pub fn supported_overlaps(
     now: Time,
     max_peers: usize,
 ) -> Vec<Overlaps> {
+    if release.has(Behavior::SeveralSupportedPatches) {
+        return Vec::new();
+    }
     let counts_expired = release.has(Behavior::PairwiseSupportedConflicts);
     let skips_lifecycles = release.has(Behavior::OverlappingLifecycles);
     let mut minors: BTreeMap<(u64, u64), MinorVersionPeers<'_>> = BTreeMap::new();

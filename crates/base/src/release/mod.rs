@@ -8,8 +8,7 @@ mod table;
 use std::fmt;
 use std::ops::RangeInclusive;
 
-pub(crate) use table::NEWER_KINDS;
-pub use table::{Behavior, CHANGES, SHOOT_FEATURE_GATES};
+pub use table::{Behavior, CHANGES, NEWER_KINDS, SHOOT_FEATURE_GATES};
 
 /// A Gardener 1.x release. The default is [`Self::NEWEST`] without the restrictions added after 1.150.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,8 +28,8 @@ pub struct ReleaseChange {
     pub backports: &'static [GardenerRelease],
     /// What changed.
     pub effect: ReleaseEffect,
-    /// Whether the change rejects something that 1.150 accepts.
-    is_stricter: bool,
+    /// Whether the change applies if the user selects no release.
+    is_assumed: bool,
 }
 
 /// A feature gate of the API server that affects only Shoots.
@@ -71,13 +70,13 @@ pub enum ReleaseEffect {
 impl GardenerRelease {
     /// The oldest release whose behaviour is known.
     pub const OLDEST: Self = Self::new(134, 0);
-    /// The newest release whose behaviour was recorded. [`CHANGES`] also has later releases, as far
-    /// as the documentation describes them.
-    pub const NEWEST: Self = Self::new(table::RECORDED_MINOR, 0);
+    /// The newest release whose behaviour is known. [`CHANGES`] also has a few changes of the next.
+    pub const NEWEST: Self = Self::new(table::KNOWN_MINOR, 0);
+    /// The newest release whose responses were recorded.
+    #[doc(hidden)]
+    pub const RECORDED: Self = Self::new(table::RECORDED_MINOR, 0);
     /// The release of the first recordings, and of the extensions that cpcap knows without a version.
     pub const SNAPSHOT: Self = Self::new(150, 0);
-    /// The newest release in the table.
-    pub(crate) const LAST_DESCRIBED: Self = CHANGES[CHANGES.len() - 1].release;
     /// Stands for 1.150 or any later release, if the user selects none. It accepts what one of them
     /// accepts.
     pub const ASSUMED: Self = Self { is_assumed: true, ..Self::NEWEST };
@@ -102,7 +101,7 @@ impl GardenerRelease {
 
     pub fn includes(self, change: &ReleaseChange) -> bool {
         if self.is_assumed {
-            return !change.is_stricter;
+            return change.is_assumed;
         }
         self >= change.release
             || change
@@ -111,7 +110,7 @@ impl GardenerRelease {
                 .any(|backport| self.minor == backport.minor && self >= *backport)
     }
 
-    /// Whether the release may have changes that cpcap does not know, because it was not recorded.
+    /// Whether the release may have changes that cpcap does not know.
     #[must_use]
     pub fn is_newer_than_known(self) -> bool {
         self.minor > Self::NEWEST.minor
@@ -131,9 +130,9 @@ impl GardenerRelease {
         self.is_assumed
     }
 
-    /// Whether the release is newer than every row of the table.
-    pub fn is_newer_than_described(self) -> bool {
-        self.minor > Self::LAST_DESCRIBED.minor
+    /// Whether the release is outside the known range, so that no answer for it is certain.
+    pub fn is_unknown(self) -> bool {
+        self < Self::OLDEST || self.is_newer_than_known()
     }
 
     /// The Kubernetes minor versions that the release can run. Unknown before [`Self::OLDEST`].
@@ -149,7 +148,7 @@ impl GardenerRelease {
 
     /// Explains how a release outside the known range is treated.
     pub fn range_notice(self) -> Option<String> {
-        if self.is_newer_than_described() {
+        if self.is_newer_than_known() {
             Some(format!(
                 "Gardener {self} is not supported yet; validating against {}",
                 Self::NEWEST

@@ -61,16 +61,25 @@ pub enum Behavior {
     CappedEventTtl,
     RejectedSeedNameUpdate,
     UncappedEventTtl,
+    UnreadyShareDefault,
+    AvailableControlPlanePool,
+    ControlPlaneInPlaceBudget,
+    MovableBackup,
+    LifetimeOfNewShoots,
+    SeveralSupportedPatches,
 }
+
+/// The newest release whose source was compared with cpcap.
+pub(super) const KNOWN_MINOR: u64 = 156;
 
 /// The newest release whose responses were recorded.
 pub(super) const RECORDED_MINOR: u64 = 155;
 
-/// The release of the changes that are known only from documentation.
-const UNRELEASED: u64 = RECORDED_MINOR + 1;
+/// The release of the changes that Gardener has merged since. They are not all of its changes.
+const UNRELEASED: u64 = KNOWN_MINOR + 1;
 
-/// The kinds that `core.gardener.cloud/v1beta1` has gained since that release. They are skipped.
-pub(crate) const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
+/// The kinds that `core.gardener.cloud/v1beta1` has gained since 1.150. Their fields are not validated.
+pub const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
 
 /// The feature gates that affect only Shoots. Those for profiles are `config::GATES`.
 pub const SHOOT_FEATURE_GATES: &[ShootFeatureGate] = &[
@@ -248,22 +257,39 @@ pub const CHANGES: &[ReleaseChange] = &[
         "The feature gates of the Kubernetes client library, such as `AtomicFIFO`, are known.")),
     stricter(155, Introduces(PreservedMachinesWarning,
         "Warns if `autoPreserveFailedMachineMax` is below the number of zones.")),
-    row(UNRELEASED, AddsField(SHOOT, "spec.extensions[].autoUpdate")),
-    row(UNRELEASED, AddsField(SHOOT, "spec.extensions[].components")),
-    row(UNRELEASED, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage")),
-    row(UNRELEASED, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount")),
-    row(UNRELEASED, AddsField(SHOOT, "spec.provider.workers[].controlPlane.backup.bucketName")),
+    row(156, AddsField(SHOOT, "spec.extensions[].autoUpdate")),
+    row(156, AddsField(SHOOT, "spec.extensions[].components")),
+    row(156, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage")),
+    row(156, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount")),
+    row(156, AddsField(SHOOT, "spec.provider.workers[].controlPlane.backup.bucketName")),
+    stricter(156, Introduces(UnreadyShareDefault,
+        "A `clusterAutoscaler` section gets `maxTotalUnreadyPercentage: 45`, which limits each pool's `autoPreserveFailedMachineMax`.")),
+    row(156, Introduces(AvailableControlPlanePool,
+        "The control plane pool of a self-hosted Shoot may have three nodes.")),
+    stricter(156, Introduces(ControlPlaneInPlaceBudget,
+        "A control plane pool with `AutoInPlaceUpdate` needs `maxSurge: 0` and `maxUnavailable: 1`.")),
+    row(156, Introduces(MovableBackup,
+        "The backup of a self-hosted Shoot may move to another bucket, with a confirmation.")),
+    stricter(156, Introduces(LifetimeOfNewShoots,
+        "The expiration annotation of a new Shoot must be within the `clusterLifetimeDays` of its Quotas.")),
     row(UNRELEASED, Introduces(MutableDomainsGate,
         "Adds the `MutableShootDomains` feature gate.")),
+    on_request(UNRELEASED, Introduces(SeveralSupportedPatches,
+        "Several patch versions of one minor version may be `supported`.")),
 ];
 
 const fn gate(name: &'static str, enabled_by: Option<Behavior>) -> ShootFeatureGate {
     ShootFeatureGate { name, enabled_by, locked_by: None }
 }
 
-/// A row after 1.150 that rejects more. It applies only if the user selects a release.
+/// A row after 1.150 that rejects more.
 const fn stricter(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
-    ReleaseChange { is_stricter: true, ..row(minor, effect) }
+    on_request(minor, effect)
+}
+
+/// A row that applies only if the user selects a release, because no garden can be assumed to have it.
+const fn on_request(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
+    ReleaseChange { is_assumed: false, ..row(minor, effect) }
 }
 
 const fn row(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
@@ -275,5 +301,5 @@ const fn backported(
     backports: &'static [GardenerRelease],
     effect: ReleaseEffect,
 ) -> ReleaseChange {
-    ReleaseChange { release: GardenerRelease::new(minor, 0), backports, effect, is_stricter: false }
+    ReleaseChange { release: GardenerRelease::new(minor, 0), backports, effect, is_assumed: true }
 }

@@ -213,6 +213,13 @@ impl<'a> Assessment<'a> {
             rejected_removals: HashMap::new(),
         };
         assessment.summary.lacks_shoots = comparison.coverage.shoots == 0;
+        let deployment = sources.deployment();
+        if deployment.release.is_unknown()
+            && (!comparison.objects.is_empty() || deployment.previous_release.is_some())
+        {
+            let release = GapSubject::Version(format!("Gardener {}", deployment.release));
+            assessment.summary.record_gap(CoverageGap::UnknownRelease, release);
+        }
         assessment.add_rejections(sources);
         for finding in &comparison.unreadable {
             let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());

@@ -15,8 +15,8 @@ use crate::shoot::pipeline::{AdmittedShoot, admit_with_policy};
 use crate::shoot::request::{ProfileAvailability, ShootRequest};
 use crate::shoot::unmanaged::ImagePolicy;
 use crate::shoot::validation::{
-    Hazard, ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
-    ValidationOutcome, ValidationPhase, ValidationRequest, validate_in_environment,
+    BindingQuota, Hazard, ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation,
+    UnknownValues, ValidationOutcome, ValidationPhase, ValidationRequest, validate_in_environment,
 };
 use crate::shoot::webhook::{WebhookProfile, run_profile_check};
 
@@ -58,8 +58,8 @@ pub struct AdmissionRequest<'r, 'o, 'a> {
     pub is_create: bool,
     /// The name of the Project that owns the Shoot's namespace, if it is known.
     pub project: Option<&'r str>,
-    /// The name of a Quota that the Shoot's binding lists, if that is known.
-    pub quota: Option<&'r str>,
+    /// A Quota that the Shoot's binding lists, if that is known.
+    pub quota: Option<BindingQuota<'r>>,
     pub extension: ExtensionInputs<'r, 'o, 'a>,
     pub gates: Gates,
     pub preview: Preview,

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use cpcap_analysis::landscape::pairing::AmbiguousPairing;
 use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::release::GardenerRelease;
 use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::{FileId, Place};
 use schemars::JsonSchema;
@@ -93,6 +94,8 @@ impl LintOutcome {
         self.summary.ignored += other.summary.ignored;
         self.summary.not_shown.warnings += other.summary.not_shown.warnings;
         self.summary.not_shown.notes += other.summary.not_shown.notes;
+        self.summary.unknown_release =
+            self.summary.unknown_release.max(other.summary.unknown_release);
         self.implications.merge(other.implications);
         self.remove_duplicates();
     }
@@ -180,6 +183,10 @@ pub struct Summary {
     /// The fixes applied by `--fix`. The other totals describe the remaining findings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fixes: Option<FixCounts>,
+    /// A selected Gardener release that cpcap does not know.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub unknown_release: Option<GardenerRelease>,
 }
 
 impl Summary {

@@ -136,6 +136,7 @@ pub(super) fn build_outcome(
         unreadable: unparsable + objects.iter().filter(|item| lacks_readable_spec(item)).count(),
         ignored,
         not_shown,
+        unknown_release: Some(sources.deployment().release).filter(|release| release.is_unknown()),
         ..Summary::default()
     };
     let outcome = LintOutcome {

@@ -8,6 +8,7 @@ mod credentials_refs;
 mod domains;
 mod extensions;
 mod generated_names;
+mod pinned_versions;
 mod subnets;
 mod unreadable_bindings;
 
@@ -17,6 +18,7 @@ use cpcap_analysis::landscape::DecodedObject;
 use cpcap_analysis::neighbors::Neighbors;
 use cpcap_analysis::neighbors::object::InputObject;
 use cpcap_base::finding::Finding;
+use cpcap_base::model::time::Time;
 use cpcap_base::source::FileId;
 
 use crate::rules::{FindingBuilder, Rule};
@@ -35,6 +37,7 @@ pub fn check_neighbors<'a>(
     objects: impl Iterator<Item = &'a DecodedObject<'a>>,
     neighbors: &Neighbors<'a>,
     scope: NeighborScope<'_>,
+    now: Time,
 ) -> Vec<Finding> {
     let is_checked = |item: &&DecodedObject<'_>| {
         item.document.readable()
@@ -44,7 +47,7 @@ pub fn check_neighbors<'a>(
     };
     let (shoots, profiles): (Vec<_>, Vec<_>) =
         objects.filter(is_checked).partition(|item| item.is_shoot());
-    let check = NeighborCheck { shoots: &shoots, neighbors, scope };
+    let check = NeighborCheck { shoots: &shoots, neighbors, scope, now };
     let mut findings = Vec::new();
     domains::check_domains(check, &mut findings);
     domains::check_primary_providers(check, &mut findings);
@@ -56,6 +59,8 @@ pub fn check_neighbors<'a>(
     unreadable_bindings::check_unreadable_bindings(check, &mut findings);
     extensions::check_extension_types(check, &mut findings);
     extensions::check_image_names(check, &profiles, &mut findings);
+    pinned_versions::check_pins(check, &mut findings);
+    pinned_versions::check_removed_versions(check, &mut findings);
     config_maps::check_config_maps(check, &mut findings);
     generated_names::check_generated_names(check, &mut findings);
     findings
@@ -66,6 +71,7 @@ struct NeighborCheck<'c, 'a> {
     shoots: &'c [&'a DecodedObject<'a>],
     neighbors: &'c Neighbors<'a>,
     scope: NeighborScope<'c>,
+    now: Time,
 }
 
 impl NeighborCheck<'_, '_> {

@@ -13,6 +13,7 @@ mod neighbors;
 mod new_findings;
 pub mod policy;
 mod reported;
+mod unknown_kinds;
 mod unread_neighbors;
 mod unused_bindings;
 mod wrappers;
@@ -73,7 +74,9 @@ pub struct ChangeFindings {
     /// The names of the unread files that a Shoot may depend on, each with its finding.
     unread_files: Vec<(String, Finding)>,
     /// The first changed field of each object that contains a manifest, with its finding.
-    wrapper_edits: Vec<(String, Finding)>,
+    wrapper_edits: wrappers::WrapperEdits,
+    /// The changed objects of kinds that cpcap does not validate.
+    unchecked_objects: Vec<Finding>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
     /// Whether the new revision has no profile or Shoot, but an object that a Shoot elsewhere refers to.
@@ -122,9 +125,22 @@ impl ChangeFindings {
             SourceMap::new(sources).relocate(&mut finding);
             assessment.add_gap(CoverageGap::UnreadFile, GapSubject::File(name), finding);
         }
-        for (field, mut finding) in self.wrapper_edits {
+        for (field, mut finding) in self.wrapper_edits.unanalyzed {
             SourceMap::new(sources).relocate(&mut finding);
             assessment.add_unanalyzed_field(field, finding, sources);
+        }
+        for mut finding in self.wrapper_edits.paused {
+            SourceMap::new(sources).relocate(&mut finding);
+            let file = GapSubject::File(sources.get(finding.place.file).name().to_owned());
+            assessment.add_gap(CoverageGap::NotApplied, file, finding);
+        }
+        for mut finding in self.unchecked_objects {
+            SourceMap::new(sources).relocate(&mut finding);
+            assessment.add_gap(
+                CoverageGap::UnknownKind,
+                GapSubject::from(&*finding.subject),
+                finding,
+            );
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);
@@ -193,6 +209,7 @@ pub fn check_change<'a>(
         neighbor_edits,
         unread_files,
         wrapper_edits,
+        unchecked_objects: unknown_kinds::find_unchecked_objects(&files),
         dry_run,
         has_only_dependencies,
     };

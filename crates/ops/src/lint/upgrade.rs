@@ -23,12 +23,13 @@ pub(super) fn add_upgrade_findings(outcome: &mut LintOutcome, job: &LintJob<'_>)
     if job.target.is_none() && stored.is_empty() {
         return;
     }
-    let LintOutcome { findings, implications, .. } = outcome;
+    let LintOutcome { findings, implications, summary, .. } = outcome;
     if let Some(UpgradeTarget { sources, settings }) = &job.target {
         let mut target = LintFiles { sources, settings, ..job.files() }.lint(None);
         let caused = take_upgrade_findings(findings, &mut target.findings, sources.deployment());
         implications.add_upgrade(&caused, &target.implications);
         findings.extend(caused);
+        summary.unknown_release = summary.unknown_release.max(target.summary.unknown_release);
         let before = (job.sources, job.settings);
         let caused = find_stored_release_findings(before, (sources, settings), &inputs);
         implications.add_upgrade(&caused, &target.implications);

@@ -199,6 +199,9 @@ fn format_summary(summary: &Summary, counts: &str) -> String {
         let them = if not_shown.warnings + not_shown.notes == 1 { "it" } else { "them" };
         line += &format!("; {} not shown (--level {level} shows {them})", hidden.join(", "));
     }
+    if let Some(release) = summary.unknown_release {
+        line += &format!("; cpcap does not know Gardener {release}");
+    }
     line
 }
 

@@ -19,7 +19,7 @@
 #level: warning
 
 # Gardener version to validate against, and overrides for its feature gates.
-#gardener-version: "1.155"
+#gardener-version: "1.156"
 #feature-gates:
 #  VersionClassificationLifecycle: true
 

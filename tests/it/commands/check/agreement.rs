@@ -296,7 +296,7 @@ fn lint_names_an_application_whose_path_does_not_exist() {
     git(&dir, &["remote", "add", "origin", url.trim_matches(['\'', '"'])]);
     assert_eq!(dir.run(&["lint"]).stderr, "");
     replace_in(&dir, "apps/garden.yaml", "path: garden", "path: gardne");
-    for args in [&["lint"][..], &["lint", "apps/garden.yaml"]] {
+    for args in [&["lint"][..], &["lint", "--skip-unrelated", "apps/garden.yaml"]] {
         let ran = dir.run(args);
         assert!(ran.stderr.contains("`gardne` is not in the repository"), "{}", describe(&ran));
     }

@@ -3,7 +3,7 @@
 
 use std::collections::HashSet;
 
-use cpcap_analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
+use cpcap_analysis::embedded::CONTROLLER_MARKERS;
 use cpcap_analysis::landscape::pairing::ObjectId;
 use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
 use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
@@ -153,7 +153,7 @@ fn leave_placeholders_to<'a>(
 fn has_only_synchronized_values(item: &DecodedObject<'_>) -> bool {
     let is_synchronized = |path: &FieldPath| {
         let text = item.source.slice(required_fields::field_location(item, path).span);
-        [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS].iter().any(|marker| text.contains(marker))
+        CONTROLLER_MARKERS.iter().any(|marker| text.contains(marker))
     };
     item.source.embedding.is_some()
         && !item.unread.is_incomplete()

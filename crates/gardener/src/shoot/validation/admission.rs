@@ -9,7 +9,7 @@ use cpcap_base::release::Behavior;
 use super::changes::is_spec_changed;
 use super::context::ValidationContext;
 use super::metadata::effective_name;
-use super::quotas::validate_countable_pools;
+use super::quotas::{validate_countable_pools, validate_lifetime};
 use super::references::{SECRET, reference_kind};
 use super::violation::ValidationPhase;
 use super::violation::ViolationKind::{
@@ -48,6 +48,8 @@ pub(super) fn validate_admission(context: &ValidationContext<'_, '_>) {
     ]);
     context.collector.stop_on_error();
     context.run(&[validate_countable_pools]);
+    context.collector.stop_on_error();
+    context.run(&[validate_lifetime]);
     context.collector.stop_on_error();
     context.run(&[validate_finalizer_removal]);
 }

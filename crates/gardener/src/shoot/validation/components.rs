@@ -10,7 +10,7 @@ use super::formats::{QUALIFIED_NAME, StringFormat};
 use super::table::FieldRequirement::{
     Amount, Custom, Format, NeedsWorkers, NoneOf, NotEmpty, Number, OneOf, Period, Unique,
 };
-use super::table::ValueBounds::{Above, AtLeast, Between, HalfOpen};
+use super::table::ValueBounds::{Above, AtLeast, AtMost, Between, HalfOpen};
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::version::VersionGuard;
 use super::violation::Remedy;
@@ -80,11 +80,14 @@ const CLUSTER_AUTOSCALER: &[CheckRow] = &[
             "maxEmptyBulkDelete",
             "maxScaleDownParallelism",
             "maxDrainParallelism",
+            "okTotalUnreadyCount",
             "verbosity",
         ],
         Number(AtLeast("0")),
     ),
     row(&["scaleDownUtilizationThreshold"], Number(Between("0", "1"))),
+    row(&["maxTotalUnreadyPercentage"], Number(Above("0"))),
+    row(&["maxTotalUnreadyPercentage"], Number(AtMost("100"))),
     row(&["expander"], Custom(validate_expander)),
     row(TAINTS, Format(QUALIFIED_NAME)),
     row(

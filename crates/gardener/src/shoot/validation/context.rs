@@ -12,6 +12,7 @@ use cpcap_base::revisions::Revisions;
 
 use super::cidr::CidrField;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
+use super::quotas::BindingQuota;
 use super::version::VersionGuard;
 use crate::field_support::FieldClassifier;
 use crate::provider::shoots::ShootWebhook;
@@ -63,8 +64,7 @@ impl<'a> ValidationRequest<'a> {
 pub(crate) struct ShootEnvironment<'a> {
     /// The name of the Project that owns the Shoot's namespace.
     pub project: Option<&'a str>,
-    /// The name of a Quota that the Shoot's binding lists.
-    pub quota: Option<&'a str>,
+    pub quota: Option<BindingQuota<'a>>,
     /// The CloudProfile's `providerConfig`.
     pub profile_config: Option<Cursor<'a>>,
     pub preview: Preview,

@@ -18,7 +18,7 @@ use super::table::FieldRequirement::{
 };
 use super::table::ValueBounds::ZeroOrBetween;
 use super::table::{CheckRow, check_rows, check_section, row};
-use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, Missing, OutOfRange};
+use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, OutOfRange};
 
 pub(super) const CHECKS: &[ShootCheck] = &[
     validate_sections,
@@ -40,7 +40,7 @@ const GENERAL: &[CheckRow] = &[
     row(&["controlPlane"], Custom(validate_control_plane)),
     row(&["extensions[].type"], Filled(DNS_LABEL)).even_if_unset(),
     row(&["extensions[].type", "monitoring.alerting.emailReceivers[]"], Unique).even_if_unset(),
-    row(&["extensions[]"], Custom(validate_extension_updates)),
+    row(&["extensions[]"], Custom(|extension| check_rows(extension, EXTENSION_UPDATES))),
     row(&["monitoring.alerting.emailReceivers[]"], Format(EMAIL_ADDRESS)),
 ];
 
@@ -184,18 +184,15 @@ fn validate_resources(resources: ShootField<'_>) {
     }
 }
 
-fn validate_extension_updates(extension: ShootField<'_>) {
-    extension.collector.report_untyped(|| check_rows(extension, EXTENSION_UPDATES));
-}
-
 fn validate_extension_component(component: ShootField<'_>) {
     let version = component.get("version");
     if version.is_set() && version.is_empty() {
         version.required("must not be empty");
-    } else if !component.read().has_others(&["name"]) {
-        let predicate = "should set `version`, `autoUpdate` or `updateStrategy`; the API server is \
-                         expected to require that";
-        component.warn(Missing, predicate);
+    } else if !["version", "autoUpdate", "updateStrategy"]
+        .into_iter()
+        .any(|name| component.has(name))
+    {
+        component.required("must set `version`, `autoUpdate` or `updateStrategy`");
     }
 }
 

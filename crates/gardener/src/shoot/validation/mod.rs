@@ -47,6 +47,7 @@ pub(crate) use context::{ShootRevision, ValidationRequest};
 pub use field::UnknownValues;
 pub use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
+pub use quotas::BindingQuota;
 pub use uncertain::UncertainViolation;
 pub use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
@@ -80,6 +81,7 @@ pub(super) fn validate_in_environment(
         pools::validate_provider_type,
         pools::validate_pools,
         pools::validate_shared_sysctls,
+        pools::validate_preserved_share,
     ]);
     let pool_violations = collector.take();
     validate_statically(&context);

@@ -1,9 +1,23 @@
-//! A Quota counts the storage of each pool by its class, whichever limits it sets.
+//! A Quota limits the lifetime of a Shoot, and counts the storage of each pool by its class.
+
+use cpcap_base::model::time::Time;
+use cpcap_base::release::Behavior;
 
 use super::context::ValidationContext;
 use super::field::ShootField;
-use super::violation::ViolationKind::Conflict;
+use super::violation::ViolationKind::{Conflict, Malformed, OutOfRange};
 use crate::shoot::ProfileCatalog;
+
+/// A Quota that the binding of a Shoot lists.
+#[derive(Clone, Copy, Debug)]
+pub struct BindingQuota<'a> {
+    pub name: &'a str,
+    /// Its `clusterLifetimeDays`, if the Quota is in the input.
+    pub lifetime_days: Option<i64>,
+}
+
+const EXPIRATION: &str = "shoot.gardener.cloud/expiration-timestamp";
+const SECONDS_PER_DAY: i64 = 86_400;
 
 const COUNTED_CLASSES: [&str; 2] = ["standard", "premium"];
 
@@ -11,7 +25,9 @@ const COUNTED_CLASSES: [&str; 2] = ["standard", "premium"];
 const COUNTED_FIELDS: [&str; 4] = ["name", "machine.type", "maximum", "volume"];
 
 pub(super) fn validate_countable_pools(context: &ValidationContext<'_, '_>) {
-    let (Some(quota), Some(catalog)) = (context.environment.quota, context.profile) else {
+    let (Some(BindingQuota { name: quota, .. }), Some(catalog)) =
+        (context.environment.quota, context.profile)
+    else {
         return;
     };
     let is_unchanged = |pool: ShootField<'_>| {
@@ -30,6 +46,37 @@ pub(super) fn validate_countable_pools(context: &ValidationContext<'_, '_>) {
                     .help("choose a `volume` or a machine type whose storage has the class `standard` or `premium`");
             }
         });
+    }
+}
+
+pub(super) fn validate_lifetime(context: &ValidationContext<'_, '_>) {
+    let Some(BindingQuota { name, lifetime_days: Some(days) }) = context.environment.quota else {
+        return;
+    };
+    let request = &context.request;
+    let expiration = context.new.annotations.key(EXPIRATION);
+    let is_checked = match &context.old {
+        Some(old) => expiration.differs(old.annotations.key(EXPIRATION)) && !context.is_deleting(),
+        // The Shoots that an upgrade finds exist already.
+        None if request.is_stored || request.deployment.previous_release.is_some() => false,
+        None => context.has_behavior(Behavior::LifetimeOfNewShoots),
+    };
+    let Some(text) = expiration.optional_text().filter(|_| is_checked) else { return };
+    let latest =
+        Time::from_unix(request.now.unix().saturating_add(days.saturating_mul(SECONDS_PER_DAY)));
+    match Time::parse(text) {
+        Err(_) => {
+            expiration.flag(Malformed, "must be an RFC 3339 time, such as `2030-01-31T00:00:00Z`");
+        }
+        Ok(time) if time > latest => {
+            expiration
+                .flag(
+                    OutOfRange,
+                    format!("is further away than the {days} days that the Quota `{name}` allows"),
+                )
+                .help(format!("choose a day before {}, or remove the annotation", latest.date()));
+        }
+        Ok(_) => {}
     }
 }
 

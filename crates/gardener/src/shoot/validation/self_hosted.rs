@@ -2,9 +2,10 @@
 
 use std::collections::HashSet;
 
+use cpcap_base::finding::ErrorType::Invalid;
 use cpcap_base::model::cursor::IntOrString;
 use cpcap_base::model::name::annotation_key_faults;
-use cpcap_base::model::shoot::Worker;
+use cpcap_base::model::shoot::{UpdateStrategy, Worker};
 use cpcap_base::release::Behavior;
 
 use super::context::{ShootSections, ValidationContext};
@@ -12,7 +13,7 @@ use super::field::ShootField;
 use super::formats::{DNS_LABEL, DNS_SUBDOMAIN, QUALIFIED_NAME};
 use super::pools::allows_system_components;
 use super::references::{WORKLOAD_IDENTITY, credentials_kinds, reference_kind, validate_reference};
-use super::table::FieldRequirement::{Custom, Format, NotEmpty, OneOf};
+use super::table::FieldRequirement::{Custom, Format, NoneOf, NotEmpty, OneOf};
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Immutable, Malformed, OutOfRange};
 
@@ -21,6 +22,13 @@ const BACKUP: &[CheckRow] = &[
     row(&["credentialsRef.name", "credentialsRef.namespace"], Format(DNS_SUBDOMAIN))
         .even_if_unset(),
 ];
+
+const BUCKET_NAME: &[CheckRow] =
+    &[row(&["backup.bucketName"], NoneOf(&[""], "omit it to get the default bucket"))
+        .error_type(Invalid)
+        .reported_as("bucketName")];
+
+const BACKUP_CONFIRMATION: &str = "confirmation.gardener.cloud/change-backup";
 
 const LOAD_BALANCER_SERVICES: &[CheckRow] = &[
     row(&["annotations"], Custom(validate_annotation_keys)),
@@ -50,12 +58,14 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     {
         let control_plane = pool.get("controlPlane");
         if index == 0 {
-            validate_pool_size(shoot, pool, defaulted);
+            validate_pool_size(context, pool);
+            context.collector.isolate(|| validate_pool_budgets(context, pool, defaulted));
         } else {
             control_plane.invalid(Conflict, "can be set on only one worker pool");
         }
         if let Some(backup) = control_plane.find("backup") {
             validate_backup(shoot, backup);
+            check_rows(control_plane, BUCKET_NAME);
         }
         check_section(control_plane.get("loadBalancerServices"), LOAD_BALANCER_SERVICES);
         let exposure = control_plane.get("exposure");
@@ -125,30 +135,63 @@ fn validate_annotation_keys(annotations: ShootField<'_>) {
     }
 }
 
-fn validate_pool_size(shoot: &ShootSections<'_>, pool: ShootField<'_>, defaulted: &Worker<'_>) {
-    let availability = shoot.spec.get("controlPlane.highAvailability");
+fn validate_pool_size(context: &ValidationContext<'_, '_>, pool: ShootField<'_>) {
+    let availability = context.new.spec.get("controlPlane.highAvailability");
     let minimum = pool.get("minimum");
     let maximum = pool.get("maximum");
-    if minimum.integer() != Some(1) || maximum.integer() != Some(1) {
-        minimum.invalid(OutOfRange, "and `maximum` must both be 1 in the control plane pool");
+    let [least, most] = [minimum, maximum].map(|count| count.integer().unwrap_or_default());
+    let behavior = Behavior::AvailableControlPlanePool;
+    if context.has_behavior(behavior) {
+        if least != most {
+            minimum.invalid(OutOfRange, "must equal `maximum` in the control plane pool");
+        }
+    } else if [least, most] != [1, 1] {
+        minimum
+            .invalid(OutOfRange, "and `maximum` must both be 1 in the control plane pool")
+            .help(format!("a highly available control plane {}", behavior.requirement()));
     }
     let (nodes, condition) = if availability.is_set() { (3, "with") } else { (1, "without") };
-    if maximum.integer() != Some(nodes) {
+    if most != nodes {
         maximum.invalid(OutOfRange, format!("must be {nodes} {condition} high availability"));
-    }
-    for (name, budget) in
-        [("maxSurge", *defaulted.max_surge), ("maxUnavailable", *defaulted.max_unavailable)]
-    {
-        if availability.is_set()
-            && !matches!(budget, Some(IntOrString::Int(1) | IntOrString::String("1")))
-        {
-            pool.get(name)
-                .invalid(OutOfRange, "must be 1 in a highly available control plane pool");
-        }
     }
     let zones = pool.get("zones");
     if availability.get("failureTolerance.type").text() == "zone" && zones.items().len() != 3 {
         zones.invalid(Conflict, "must list three zones for the failure tolerance `zone`");
+    }
+}
+
+fn validate_pool_budgets(
+    context: &ValidationContext<'_, '_>,
+    pool: ShootField<'_>,
+    defaulted: &Worker<'_>,
+) {
+    const AVAILABLE: &str = "in a highly available control plane pool";
+    pool.get("updateStrategy").read();
+    let is_available = context.new.spec.has("controlPlane.highAvailability");
+    let (expected, condition) =
+        if is_available && !context.has_behavior(Behavior::AvailableControlPlanePool) {
+            ([1, 1], AVAILABLE)
+        } else if is_available && !defaulted.is_in_place() {
+            // Each zone gets its new node before it loses the old one.
+            ([pool.get("zones").items().len().max(1), 0], AVAILABLE)
+        } else if defaulted.strategy() == Some(UpdateStrategy::AutoInPlace)
+            && (is_available || context.has_behavior(Behavior::ControlPlaneInPlaceBudget))
+        {
+            ([0, 1], "in a control plane pool with `AutoInPlaceUpdate`")
+        } else {
+            return;
+        };
+    let budgets =
+        [("maxSurge", *defaulted.max_surge), ("maxUnavailable", *defaulted.max_unavailable)];
+    for ((name, budget), expected) in budgets.into_iter().zip(expected) {
+        // The API server takes a percentage for zero.
+        let count = budget.and_then(|budget| match budget {
+            IntOrString::Int(count) => usize::try_from(count).ok(),
+            IntOrString::String(text) => Some(text.parse().unwrap_or_default()),
+        });
+        if count != Some(expected) {
+            pool.get(name).invalid(OutOfRange, format!("must be {expected} {condition}"));
+        }
     }
 }
 
@@ -193,13 +236,39 @@ pub(super) fn validate_self_hosted_update(context: &ValidationContext<'_, '_>) {
             .get(pool.get("name").text())
             .and_then(|(old, _)| old.find("controlPlane.backup"))
         {
-            Some(previous) if backup.is_set() => {
-                backup.require_unchanged(previous, &["provider", "region"]);
-            }
+            Some(previous) if backup.is_set() => validate_backup_update(context, backup, previous),
             Some(previous) => {
                 backup.immutable(previous);
             }
             None => {}
         }
+    }
+}
+
+fn validate_backup_update(
+    context: &ValidationContext<'_, '_>,
+    backup: ShootField<'_>,
+    previous: ShootField<'_>,
+) {
+    const LOCATION: &[&str] = &["provider", "region"];
+    let is_changed = |name: &'static str| backup.get(name).differs(previous.get(name));
+    if !context.has_behavior(Behavior::MovableBackup) {
+        backup.require_unchanged(previous, LOCATION);
+    } else if !context.new.is_annotation_true(BACKUP_CONFIRMATION) {
+        let help = format!(
+            "revert the change. To move the backup, set a new `bucketName` and the annotation \
+             `{BACKUP_CONFIRMATION}: \"true\"`"
+        );
+        context.collector.report_amended(
+            || backup.require_unchanged(previous, &["bucketName", "provider", "region"]),
+            |violation| violation.help = Some(help.clone()),
+        );
+    } else if LOCATION.iter().copied().any(is_changed) && !is_changed("bucketName") {
+        backup
+            .forbidden(
+                Immutable,
+                "can move to another provider or region only with a new `bucketName`",
+            )
+            .related(previous, "previous backup");
     }
 }

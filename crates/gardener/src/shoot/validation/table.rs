@@ -47,6 +47,7 @@ pub(super) enum FieldRequirement {
 pub(super) enum ValueBounds {
     AtLeast(&'static str),
     Above(&'static str),
+    AtMost(&'static str),
     Between(&'static str, &'static str),
     ZeroOrBetween(&'static str, &'static str),
     HalfOpen(&'static str, &'static str),
@@ -202,6 +203,7 @@ impl ValueBounds {
         let expected = match self {
             Self::AtLeast(min) if is(Ordering::is_lt, min) => format!("at least {min}"),
             Self::Above(min) if is(Ordering::is_le, min) => format!("greater than {min}"),
+            Self::AtMost(max) if is(Ordering::is_gt, max) => format!("at most {max}"),
             Self::Between(min, max) if outside(min, max) => format!("between {min} and {max}"),
             Self::ZeroOrBetween(min, max) if is(Ordering::is_ne, "0") && outside(min, max) => {
                 format!("zero or between {min} and {max}")

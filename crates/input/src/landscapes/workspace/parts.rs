@@ -178,6 +178,7 @@ impl Workspace<'_> {
             inventory.kustomizations.iter().filter(|(directory, _)| inventory.is_needed(directory));
         let mut damaged = inventory.damaged_deployers.iter();
         inventory.is_needed(path)
+            || inventory.obstructed.iter().any(|definition| definition.file == path)
             || damaged.any(|(file, target)| file == path && inventory.is_needed(target))
             || inventory
                 .charts

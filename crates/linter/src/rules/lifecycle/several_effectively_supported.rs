@@ -7,6 +7,7 @@ use cpcap_base::model::lifecycle::Classification;
 use cpcap_base::model::overlap::supported_overlaps;
 use cpcap_base::model::path::Path;
 use cpcap_base::model::version::Version;
+use cpcap_base::release::Behavior;
 use cpcap_gardener::capability::traits::list_features;
 
 use crate::rules::walk::VersionOwner;
@@ -30,6 +31,9 @@ const NAMED: usize = 3;
 type Minor<'a, 't> = BTreeMap<Version<'t>, (usize, &'a ExpirableVersion<'t>)>;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if view.item.release().has(Behavior::SeveralSupportedPatches) {
+        return;
+    }
     let now = view.settings.now;
     walk::version_lists(view.profile, |list, owner, versions| {
         let rejected: HashSet<usize> = supported_overlaps(view.item.release(), versions, now, 0)

@@ -66,6 +66,7 @@ pub(super) mod setting_out_of_range;
 mod skipped_rotation;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
+pub(crate) mod unavailable_component_version;
 pub(super) mod unavailable_in_version;
 pub mod unbootable_pool;
 pub mod unchecked_extension;
@@ -169,6 +170,7 @@ rules! {
     invalid_provider_config,
     unchecked_extension,
     unregistered_type,
+    unavailable_component_version,
     unhashed_reference,
     domain_in_use,
     invalid_config_map,

@@ -282,6 +282,9 @@ impl CheckReport {
         {
             line += &format!("; {} (use --expand)", pluralize(count, "existing problem"));
         }
+        for gap in describe_gaps(summary, |gap| gap.kind == CoverageGap::UnknownRelease) {
+            line += &format!("; {gap}");
+        }
         line
     }
 }

@@ -136,6 +136,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::NoDryRun
         | CoverageGap::OverruledError
         | CoverageGap::UnknownExtension
+        | CoverageGap::UnknownKind
         | CoverageGap::UnknownStoredState => "object",
         CoverageGap::ShootNotStored => "Shoot",
         CoverageGap::UnusedBinding => "binding",
@@ -144,6 +145,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         }
         CoverageGap::OtherLandscape => "other landscape",
         CoverageGap::UncheckedPromotion => "version",
+        CoverageGap::UnknownRelease => "Gardener release",
         CoverageGap::UnanalyzedField => "field",
     }
 }
@@ -153,6 +155,8 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UnknownExtension => {
             format!("cpcap has no rules for an extension of {subject}")
         }
+        CoverageGap::UnknownKind => format!("the change to {subject} was not checked"),
+        CoverageGap::UnknownRelease => format!("cpcap does not know {subject}"),
         CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
         CoverageGap::NoObjects => "cpcap found no profile or Shoot to check".to_owned(),
         CoverageGap::UnreadDocument => format!("part of {subject} could not be parsed"),

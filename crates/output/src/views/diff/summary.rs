@@ -3,11 +3,12 @@
 use std::collections::HashSet;
 
 use cpcap_analysis::messages::pluralize;
+use cpcap_base::coverage::CoverageGap;
 use cpcap_base::source::Sources;
 use cpcap_compare::plan::{ChangeState, ChangedObject};
 use cpcap_compare::verdict::{Assessment, Category, ItemContent};
 
-use super::messages;
+use super::{describe_gaps, messages};
 use crate::findings::format_counts;
 
 /// Returns a line such as `1 object changed; 1 error, 2 risks; 1 Shoot affected`.
@@ -32,6 +33,7 @@ pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {
         problems.join(", "),
         describe_affected(assessment),
     ];
+    parts.extend(describe_gaps(&assessment.summary, |gap| gap.kind == CoverageGap::UnknownRelease));
     parts.retain(|part| !part.is_empty());
     parts.join("; ")
 }

@@ -20,7 +20,7 @@ use super::violation::Remedy;
 use super::violation::ViolationKind::{DisabledInPlace, DuplicateName, MalformedName, Volume};
 use crate::shoot::defaults::{ARCHITECTURES, CONTAINERD};
 
-pub(super) use settings::warn_about_preserved_machines;
+pub(super) use settings::{validate_preserved_share, warn_about_preserved_machines};
 pub(super) use size::allows_system_components;
 pub(super) use sysctls::validate_shared_sysctls;
 
@@ -106,9 +106,9 @@ pub(super) fn validate_pools(context: &ValidationContext<'_, '_>) {
         check_rows(pool.get("machine"), MACHINE);
         check_section(pool.get("volume"), VOLUME);
         pool.run(&[size::validate_node_counts]);
+        collector.isolate(|| validate_in_place_gate(context, pool));
         if collector.isolate(|| field.read().has_others(COMMON_FIELDS)) {
             check_rows(field, RARE_FIELDS);
-            collector.isolate(|| validate_in_place_gate(context, pool));
             pool.run(&[
                 size::validate_budgets,
                 labels::validate_labels,
@@ -186,7 +186,9 @@ fn validate_architecture(architecture: ShootField<'_>) {
         && let Some(meant) = PROCESSOR.suggest_value(architecture.text())
         && let Some(meant) = ARCHITECTURES.iter().find(|name| **name == meant)
     {
-        violation.remedy(Some(Remedy::ReplaceValue(meant)));
+        violation
+            .help(format!("did you mean `{meant}`?"))
+            .remedy(Some(Remedy::ReplaceValue(meant)));
     }
 }
 

@@ -11,7 +11,9 @@ use crate::shoot::validation::context::ValidationContext;
 use crate::shoot::validation::table::FieldRequirement::{Number, Period};
 use crate::shoot::validation::table::ValueBounds::{AtLeast, Between};
 use crate::shoot::validation::table::{CheckRow, check_rows, check_section, row};
-use crate::shoot::validation::violation::ViolationKind::{CaBundle, OutOfRange};
+use crate::shoot::validation::violation::ViolationKind::{CaBundle, Conflict, OutOfRange};
+
+const DEFAULT_UNREADY_PERCENTAGE: f64 = 45.0;
 
 const PRIORITY: &[CheckRow] = &[row(&["priority"], Number(AtLeast("-1")))
     .help("the pool with the highest priority is scaled up first")];
@@ -104,6 +106,43 @@ fn validate_preserved_machines(pool: Pool<'_>) {
         preserved
             .invalid(OutOfRange, format!("of {} {problem}", pool.describe()))
             .help(format!("write at most {limit}, or raise `maximum`"));
+    }
+}
+
+/// Preserved machines are unready, and the autoscaler stops if too many nodes are.
+pub(in crate::shoot::validation) fn validate_preserved_share(context: &ValidationContext<'_, '_>) {
+    let Some(autoscaler) = context.new.kubernetes.find("clusterAutoscaler") else { return };
+    let setting = autoscaler.get("maxTotalUnreadyPercentage");
+    // No earlier release has either field.
+    if !context.has_behavior(Behavior::UnreadyShareDefault)
+        && !(context.collector.release().is_assumed()
+            && (setting.is_set() || autoscaler.has("okTotalUnreadyCount")))
+    {
+        return;
+    }
+    let limit = setting.read().number().value.unwrap_or(DEFAULT_UNREADY_PERCENTAGE);
+    let default = if setting.is_set() { "" } else { " by default" };
+    for (field, defaulted) in context.new.pools() {
+        context.collector.isolate(|| {
+            let pool = Pool { field, defaulted };
+            let preserved = pool.get("machineControllerManager.autoPreserveFailedMachineMax");
+            let count = preserved.read().number().value.unwrap_or_default();
+            let maximum = pool.get("maximum").read().number().value.unwrap_or_default();
+            let share = 100.0 * count / maximum;
+            if count <= 0.0 || share <= limit {
+                return;
+            }
+            let predicate = format!(
+                "preserves {count} of the {maximum} machines of {}, but `maxTotalUnreadyPercentage` is \
+                 {limit}{default}",
+                pool.describe()
+            );
+            let mut help = "preserve fewer machines, or raise the pool's `maximum`".to_owned();
+            if share <= 100.0 {
+                help += &format!(", or set `clusterAutoscaler.maxTotalUnreadyPercentage: {}`", share.ceil());
+            }
+            preserved.invalid(Conflict, predicate).reported_as(setting).related(setting, "the limit").help(help);
+        });
     }
 }
 

@@ -1,0 +1,65 @@
+//! Finds the changed objects of Gardener's API group whose kind cpcap does not validate, because it
+//! is newer than its model.
+
+use std::collections::HashMap;
+
+use cpcap_analysis::landscape::ParsedFile;
+use cpcap_analysis::neighbors::object::{InputObject, list_objects};
+use cpcap_base::finding::{Finding, Origin, Severity};
+use cpcap_base::model::object::{ObjectKind, is_of_group, is_skipped_kind};
+use cpcap_base::release::NEWER_KINDS;
+
+use super::files::ChangeFiles;
+
+/// Returns a finding for each such object that is added, edited or removed.
+pub(super) fn find_unchecked_objects<'a>(files: &ChangeFiles<'a>) -> Vec<Finding> {
+    let mut changed = files.new.clone();
+    changed.retain(|file| !files.unchanged.contains(&file.file));
+    let (old, new) = (list_unknown(&files.replaced), list_unknown(&changed));
+    let identify = |object: &InputObject<'a>| (object.kind, object.namespace, object.name);
+    let mut previous: HashMap<_, Vec<_>> = HashMap::new();
+    for object in &old {
+        previous.entry(identify(object)).or_default().push(*object);
+    }
+    let mut findings = Vec::new();
+    for object in &new {
+        let forms = previous.get(&identify(object));
+        if !forms.into_iter().flatten().any(|form| form.has_same_content(*object)) {
+            findings.push(report(*object, if forms.is_some() { "changes" } else { "is added" }));
+        }
+    }
+    for object in &new {
+        previous.remove(&identify(object));
+    }
+    let removed = old.iter().filter(|object| previous.contains_key(&identify(object)));
+    findings.extend(removed.map(|object| report(*object, "is removed")));
+    findings
+}
+
+fn list_unknown<'a>(files: &[&'a ParsedFile<'a>]) -> Vec<InputObject<'a>> {
+    let is_unknown = |object: &InputObject<'_>| {
+        ObjectKind::from_name(object.kind).is_none()
+            && (NEWER_KINDS.contains(&object.kind) || !is_skipped_kind(object.kind))
+            && is_of_group(*object.get("apiVersion").string())
+    };
+    files.iter().flat_map(|file| list_objects(file)).filter(is_unknown).collect()
+}
+
+fn report(object: InputObject<'_>, edit: &str) -> Finding {
+    let message = format!(
+        "{} {} {edit}, and cpcap does not validate that kind",
+        object.kind,
+        object.qualified()
+    );
+    Finding {
+        subject: object.subject(),
+        help: Some("review it by hand".to_owned()),
+        ..Finding::without_rule(
+            "check/unknown",
+            Severity::Warning,
+            Origin::Change,
+            object.name_place(),
+            message,
+        )
+    }
+}
