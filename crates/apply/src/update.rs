@@ -67,7 +67,7 @@ pub(super) fn simulate_update<'a>(
     sources: &'a Sources,
     settings: &'a Settings,
 ) -> Simulation<'a> {
-    let mut store = Store::new(sources, settings);
+    let mut store = Store::new(sources, settings).with_projects(&[update.input, update.context]);
     store.operation_if_absent = Operation::Update;
     let is_incomplete = update.input.hides_objects || update.context.hides_objects;
     simulate_changes(store, &object_changes(update), update.exports, is_incomplete)

@@ -30,6 +30,8 @@ pub const SYNCHRONIZED_HELP: &str =
 /// Stands in for fields that cannot be separated from possibly secret text.
 pub const WITHHELD: &str = "{{ withheld }}";
 const PAUSE_FIELD: &str = "machineImagesPaused";
+/// The fields of the profile that the pause keeps as they are stored.
+const PAUSED_FIELDS: [&str; 2] = ["machineImages", "providerConfig"];
 /// How many levels of YAML inside strings are parsed.
 const MAX_DEPTH: usize = 3;
 

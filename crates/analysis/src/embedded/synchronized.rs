@@ -7,7 +7,9 @@ use cpcap_base::source::{Embedding, FileId, Place, Sources};
 use cpcap_base::yaml;
 use serde_json::Value as Json;
 
-use super::{CONTROLLER_MARKERS, PAUSED_IMAGES, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
+use super::{
+    CONTROLLER_MARKERS, PAUSED_FIELDS, PAUSED_IMAGES, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS,
+};
 use crate::landscape::{InputFile, Landscape, parse_files};
 
 const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
@@ -81,9 +83,14 @@ fn is_paused(profile: &Json) -> bool {
 }
 
 fn add_paused_images(profile: &mut Json, stored: &Json) {
-    if is_paused(profile) {
-        for name in ["machineImages", "providerConfig"] {
-            profile["spec"][name] = stored["spec"][name].clone();
+    if is_paused(profile)
+        && let Some(spec) = profile["spec"].as_object_mut()
+    {
+        for name in PAUSED_FIELDS {
+            match stored["spec"].get(name) {
+                Some(value) => spec.insert(name.to_owned(), value.clone()),
+                None => spec.remove(name),
+            };
         }
     }
 }

@@ -7,17 +7,14 @@ use cpcap_base::yaml::{NodeId, NodeValue, Tree};
 use serde_json::Value as Json;
 
 use super::{
-    MANAGED_PROFILE, ManifestExtractor, PAUSE_FIELD, is_supported, may_embed, object_label,
-    string_field,
+    MANAGED_PROFILE, ManifestExtractor, PAUSE_FIELD, PAUSED_FIELDS, is_supported, may_embed,
+    object_label, string_field,
 };
 
 /// The deployers account for the fields of their own objects.
 const DEPLOYER_DOMAINS: [&str; 2] = ["fluxcd.io/", "argoproj.io/"];
 /// Helm charts set these to their version.
 const VERSION_LABELS: [&str; 3] = ["helm.sh/chart", "app.kubernetes.io/version", "chart"];
-
-/// The fields of a ManagedCloudProfile's profile that have no effect while its images are paused.
-const PAUSED_FIELDS: [&str; 2] = ["machineImages", "providerConfig"];
 
 /// An object that contains Gardener manifests.
 pub struct Wrapper {

@@ -213,13 +213,6 @@ impl<'a> Assessment<'a> {
             rejected_removals: HashMap::new(),
         };
         assessment.summary.lacks_shoots = comparison.coverage.shoots == 0;
-        let deployment = sources.deployment();
-        if deployment.release.is_unknown()
-            && (!comparison.objects.is_empty() || deployment.previous_release.is_some())
-        {
-            let release = GapSubject::Version(format!("Gardener {}", deployment.release));
-            assessment.summary.record_gap(CoverageGap::UnknownRelease, release);
-        }
         assessment.add_rejections(sources);
         for finding in &comparison.unreadable {
             let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());
@@ -276,6 +269,13 @@ impl<'a> Assessment<'a> {
         assessment.drop_fleet_notes();
         assessment.add_releases();
         assessment.summary.coverage = Some(Coverage::new(&assessment, sources));
+        let deployment = sources.deployment();
+        if deployment.release.is_unknown()
+            && (!comparison.objects.is_empty() || deployment.previous_release.is_some())
+        {
+            let release = GapSubject::Version(format!("Gardener {}", deployment.release));
+            assessment.summary.record_gap(CoverageGap::UnknownRelease, release);
+        }
         assessment.summary.unanalyzed_fields = assessment.list_unanalyzed_fields(sources);
         assessment.summary.shoots = ShootEdits::new(&assessment);
         assessment.summary.profiles = EditedProfiles::new(&assessment);

@@ -80,9 +80,17 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
             let is_new = !previous
                 .iter()
                 .any(|old| old.has_component_of(&pin) && old.version == pin.version);
+            // The removal of a pinned version is rejected, and not the Shoot.
+            let was_offered = |profile: InputObject<'_>| {
+                let old = neighbors.previous(profile).and_then(Offer::read);
+                !is_new
+                    && check.is_editable(profile)
+                    && old.is_some_and(|old| old.find(&pin).is_some())
+            };
             if check.covers(is_new)
-                && let Some(offer) =
-                    find_profile(neighbors, shoot, pin.extension).and_then(Offer::read)
+                && let Some(profile) = find_profile(neighbors, shoot, pin.extension)
+                && !was_offered(profile)
+                && let Some(offer) = Offer::read(profile)
                 && let Some(report) = report_pin(&pin, &offer, is_new, check.now)
             {
                 RULE.object_reporter(item, out).report(report.value(pin.version));

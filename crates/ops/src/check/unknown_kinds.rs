@@ -25,14 +25,14 @@ pub(super) fn find_unchecked_objects<'a>(files: &ChangeFiles<'a>) -> Vec<Finding
     for object in &new {
         let forms = previous.get(&identify(object));
         if !forms.into_iter().flatten().any(|form| form.has_same_content(*object)) {
-            findings.push(report(*object, if forms.is_some() { "changes" } else { "is added" }));
+            findings.push(report(*object, if forms.is_some() { "edit" } else { "addition" }));
         }
     }
     for object in &new {
         previous.remove(&identify(object));
     }
     let removed = old.iter().filter(|object| previous.contains_key(&identify(object)));
-    findings.extend(removed.map(|object| report(*object, "is removed")));
+    findings.extend(removed.map(|object| report(*object, "removal")));
     findings
 }
 
@@ -46,11 +46,7 @@ fn list_unknown<'a>(files: &[&'a ParsedFile<'a>]) -> Vec<InputObject<'a>> {
 }
 
 fn report(object: InputObject<'_>, edit: &str) -> Finding {
-    let message = format!(
-        "{} {} {edit}, and cpcap does not validate that kind",
-        object.kind,
-        object.qualified()
-    );
+    let message = format!("cpcap does not validate this kind, so the {edit} was not checked");
     Finding {
         subject: object.subject(),
         help: Some("review it by hand".to_owned()),

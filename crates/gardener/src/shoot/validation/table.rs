@@ -164,7 +164,12 @@ impl FieldRequirement {
             Self::OneOf(values) => field.require_one_of(values),
             Self::EmptyOrOneOf(values) if !field.is_empty() => field.require_one_of(values),
             Self::NoneOf(values, reason) if values.contains(&field.text()) => {
-                field.forbidden(Disallowed, format!("must not be `{}`: {reason}", field.text()))
+                let value = if field.is_empty() {
+                    "empty".to_owned()
+                } else {
+                    format!("`{}`", field.text())
+                };
+                field.forbidden(Disallowed, format!("must not be {value}: {reason}"))
             }
             Self::Unique => seen.get_or_insert_default().require_unique(field.text(), field),
             Self::NeedsWorkers => field
