@@ -7,7 +7,7 @@ pub(crate) mod grouped_findings;
 pub(crate) mod namespaced;
 pub(crate) mod pages;
 mod provider_settings;
-mod providers;
+mod recorded_providers;
 mod releases;
 pub(crate) mod shoot_updates;
 pub(crate) mod shoots;

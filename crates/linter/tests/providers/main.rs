@@ -1,8 +1,8 @@
 //! Lint rules for `providerConfig`: each webhook error is reported once with its type and path,
 //! along with related advice.
+#![allow(clippy::unwrap_used)]
 
 mod merging;
-mod recorded;
 mod shape;
 mod shared;
 mod shoots;

@@ -5,9 +5,7 @@ use cpcap_base::config::Operation;
 use cpcap_base::source::{Source, Sources};
 use cpcap_linter::lint::lint_with_context;
 
-use crate::rules::providers::{
-    BOTH, HEADER, OWN, child, lint_object, messages, profile, settings, versions,
-};
+use crate::{BOTH, HEADER, OWN, child, lint_object, messages, profile, settings, versions};
 
 #[test]
 fn the_extension_rejects_an_undecodable_provider_config() {

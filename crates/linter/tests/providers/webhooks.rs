@@ -5,7 +5,7 @@ use cpcap_base::config::Operation;
 use cpcap_base::source::{Source, Sources};
 use cpcap_linter::lint::lint_with_context;
 
-use crate::rules::providers::{BOTH, HEADER, MAPPED, OWN, child, errors, profile, settings};
+use crate::{BOTH, HEADER, MAPPED, OWN, child, errors, profile, settings};
 
 #[test]
 fn the_webhook_sees_legacy_architectures_that_the_server_fills_in() {

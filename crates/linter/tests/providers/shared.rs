@@ -1,7 +1,7 @@
 //! An image reference shared by two architectures is reported in both formats, but only for
 //! providers with single-architecture images.
 
-use crate::rules::providers::{lint_object, profile};
+use crate::{lint_object, profile};
 
 const RULE: &str = "provider/shared-artifact";
 const CORE: &str = "{architecture: [amd64]}, {architecture: [arm64]}";

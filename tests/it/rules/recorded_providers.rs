@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 
 use cpcap_analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
 use cpcap_analysis::resolution::parents::MergedChild;
-use cpcap_base::config::{Operation, ProviderRules};
+use cpcap_base::config::{Operation, ProviderRules, Settings};
 use cpcap_base::finding::{Finding, Origin};
 use cpcap_base::model::path::PathStep;
+use cpcap_base::model::time::Time;
 use cpcap_gardener::capability::Vocabulary;
 use cpcap_gardener::effective;
 use cpcap_gardener::matching::Matcher;
@@ -18,7 +19,11 @@ use serde_json::Value;
 
 use crate::common::provider::{lint, with_child, with_profile};
 use crate::common::recorded;
-use crate::rules::providers::settings;
+
+fn create_settings() -> Settings {
+    let now = Time::parse("2026-08-21T00:00:00Z").unwrap();
+    Settings { operation: Operation::Create, ..Settings::at(now) }
+}
 
 /// The recorded cases of some areas, of all providers that have them.
 fn cases(areas: &[&str]) -> Vec<Value> {
@@ -94,7 +99,7 @@ fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
 #[test]
 #[ignore = "slow sweep"]
 fn every_cloud_profile_error_is_reported_once() {
-    let settings = settings(Operation::Create);
+    let settings = create_settings();
     for case in cases(&["provider-cloudprofile", "provider-validator"]) {
         with_profile(&case, |item, written| {
             let provided =
@@ -136,7 +141,7 @@ fn every_cloud_profile_error_is_reported_once() {
 #[test]
 #[ignore = "slow sweep"]
 fn every_namespaced_cloud_profile_error_is_reported_once() {
-    let settings = settings(Operation::Create);
+    let settings = create_settings();
     for case in cases(&["provider-namespaced", "provider-namespaced-validator"]) {
         with_child(&case, &ProviderRules::ByType, |item, child, parent| {
             let provided =
@@ -190,7 +195,7 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
 #[test]
 #[ignore = "slow sweep"]
 fn lint_agrees_with_the_webhooks() {
-    let settings = settings(Operation::Create);
+    let settings = create_settings();
     for case in cases(&["provider-cloudprofile", "provider-namespaced"]) {
         let id = case["id"].as_str().unwrap();
         let outcome = lint(&case, None, &settings);

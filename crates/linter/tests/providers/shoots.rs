@@ -6,7 +6,7 @@ use cpcap_base::config::{Operation, ProviderRules, Settings};
 use cpcap_base::source::{Source, Sources};
 use cpcap_linter::lint::lint_with_context;
 
-use crate::rules::providers::settings;
+use crate::settings;
 
 /// A profile of this type with these fields of `providerConfig`.
 fn profile(with_type: &str, part: &str) -> String {

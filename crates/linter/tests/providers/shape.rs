@@ -3,7 +3,7 @@
 
 use cpcap_base::finding::Severity;
 
-use crate::rules::providers::{BOTH, HEADER, MAPPED, lint_object, profile};
+use crate::{BOTH, HEADER, MAPPED, lint_object, profile};
 
 /// The text after the fix of its only finding.
 #[track_caller]

@@ -7,7 +7,7 @@ use cpcap_base::finding::Finding;
 use cpcap_base::source::{Source, Sources};
 use cpcap_linter::lint::lint_with_context;
 
-use crate::rules::providers::settings;
+use crate::settings;
 
 const CAPABILITIES: &str =
     "  machineCapabilities: [{name: architecture, values: [amd64, arm64]}]\n";
@@ -55,10 +55,8 @@ impl Family {
             self.core("gl", "1.0.0"),
             self.part(parent)
         );
-        let child = crate::rules::providers::child(
-            "",
-            &format!("{}{}", self.core(self.image, "1.1.0"), self.part(child)),
-        );
+        let child =
+            crate::child("", &format!("{}{}", self.core(self.image, "1.1.0"), self.part(child)));
         let mut sources = Sources::default();
         let mut input = |name: &str, text: &str| InputFile {
             file: sources.add(Source::new(name, text)),
