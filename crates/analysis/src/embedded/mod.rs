@@ -2,13 +2,14 @@
 //! inline object, or YAML text in a Secret or ConfigMap. Each becomes a read-only source of its own,
 //! so that findings never quote the rest of a Secret.
 
+mod paused;
 pub mod synchronized;
 pub mod wrappers;
 
 use std::sync::Arc;
 
 use cpcap_base::model::object::{self, API_VERSION, DocumentContent, GROUP, ObjectKind};
-use cpcap_base::source::{Embedding, Place, Source, Sources, Span};
+use cpcap_base::source::{Embedding, ImagePause, Place, Source, Sources, Span};
 use cpcap_base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 use memchr::memmem;
 use serde_json::{Value as Json, json};
@@ -21,17 +22,11 @@ pub const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 pub const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
 /// The same for the Kubernetes versions, which the controller replaces.
 pub const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesUpdate }}";
-/// Stands in for all images and the `providerConfig`, which the controller leaves as they are stored.
-pub const PAUSED_IMAGES: &str = "{{ machineImagesPaused }}";
-pub const CONTROLLER_MARKERS: [&str; 3] =
-    [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, PAUSED_IMAGES];
+pub const CONTROLLER_MARKERS: [&str; 2] = [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS];
 pub const SYNCHRONIZED_HELP: &str =
     "use `--stored FILE` or `--live` to get the entries that the ManagedCloudProfile synchronizes";
 /// Stands in for fields that cannot be separated from possibly secret text.
 pub const WITHHELD: &str = "{{ withheld }}";
-const PAUSE_FIELD: &str = "machineImagesPaused";
-/// The fields of the profile that the pause keeps as they are stored.
-const PAUSED_FIELDS: [&str; 2] = ["machineImages", "providerConfig"];
 /// How many levels of YAML inside strings are parsed.
 const MAX_DEPTH: usize = 3;
 
@@ -58,6 +53,7 @@ pub fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Vec<Sourc
             .map_or(Embedding::Text, |span| Embedding::Inline(Place { file: wrapper.file, span }));
         let mut source = empty.embedded(&manifest.label, manifest.text, embedding);
         source.lacks_synchronized_entries = manifest.is_synchronized;
+        source.pause = manifest.is_paused.then(ImagePause::default);
         source
     };
     extractor.manifests.into_iter().map(to_source).collect()
@@ -113,6 +109,8 @@ struct EmbeddedManifest {
     span: Option<Span>,
     /// Whether the controller of a ManagedCloudProfile adds entries to it.
     is_synchronized: bool,
+    /// Whether that controller keeps the stored images.
+    is_paused: bool,
 }
 
 #[derive(Default)]
@@ -149,6 +147,7 @@ impl ManifestExtractor {
                     text,
                     span: None,
                     is_synchronized: false,
+                    is_paused: false,
                 });
             } else if document.readable() {
                 for node in items.unwrap_or(&[root]) {
@@ -196,8 +195,9 @@ impl ManifestExtractor {
             // Without both fields, this is a reference to an object.
             if tree.get(node, "metadata").and(tree.get(node, "spec")).is_some() {
                 let mut object = tree.to_json(node);
-                let mut is_synchronized = false;
+                let (mut is_synchronized, mut is_paused) = (false, false);
                 if kind == MANAGED_PROFILE {
+                    is_paused = object["spec"]["machineImagesPaused"] == true;
                     let profile = to_cloud_profile(&object);
                     is_synchronized = profile["spec"] != object["spec"]["cloudProfile"];
                     object = profile;
@@ -207,6 +207,7 @@ impl ManifestExtractor {
                     text: yaml::write(&object).unwrap_or_else(|_| format!("{object:#}")),
                     span: (self.depth == 0).then(|| tree.span(node)),
                     is_synchronized,
+                    is_paused,
                 });
             }
             return;
@@ -266,10 +267,7 @@ fn quotable_text(document: &YamlDocument<'_>, text: &str) -> String {
 fn to_cloud_profile(managed: &Json) -> Json {
     let mut spec = managed["spec"]["cloudProfile"].clone();
     let updates = managed["spec"]["machineImageUpdates"].as_array();
-    if managed["spec"][PAUSE_FIELD] == true && spec.is_object() {
-        spec["machineImages"] = json!([PAUSED_IMAGES]);
-        spec["providerConfig"] = json!(PAUSED_IMAGES);
-    } else if updates.is_some_and(|updates| !updates.is_empty()) && spec.is_object() {
+    if updates.is_some_and(|updates| !updates.is_empty()) && spec.is_object() {
         mark_images_incomplete(&mut spec);
         match &mut spec["providerConfig"] {
             config @ Json::Object(_) => mark_images_incomplete(config),

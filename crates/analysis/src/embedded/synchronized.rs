@@ -3,13 +3,12 @@
 use std::collections::HashSet;
 
 use cpcap_base::model::object::ObjectKind;
-use cpcap_base::source::{Embedding, FileId, Place, Sources};
+use cpcap_base::source::{Embedding, FileId, Place, Source, Sources};
 use cpcap_base::yaml;
 use serde_json::Value as Json;
 
-use super::{
-    CONTROLLER_MARKERS, PAUSED_FIELDS, PAUSED_IMAGES, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS,
-};
+use super::paused::keep_paused_images;
+use super::{CONTROLLER_MARKERS, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
 use crate::landscape::{InputFile, Landscape, parse_files};
 
 const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
@@ -27,24 +26,27 @@ pub fn is_in_incomplete_profile(place: Place, sources: &Sources) -> bool {
 
 /// Completes the profiles in both revisions. `current` includes the exports.
 pub fn add_synchronized_entries(old: &[InputFile], current: &[InputFile], sources: &mut Sources) {
-    let [before, after] = [old, current].map(|inputs| read_incomplete_profiles(inputs, sources));
-    if before.is_empty() && after.is_empty() {
+    let is_controlled = |input: &InputFile| {
+        let source = sources.get(input.file);
+        source.lacks_synchronized_entries || source.pause.is_some()
+    };
+    if !old.iter().chain(current).any(is_controlled) {
         return;
     }
     let stored = read_stored_profiles(current, sources);
+    keep_paused_images(old, current, &stored, sources);
+    let is_incomplete = |source: &Source| source.lacks_synchronized_entries;
+    let [before, after] =
+        [old, current].map(|inputs| read_profiles(inputs, sources, is_incomplete));
     for (file, profile) in before.iter().chain(&after) {
         let is_namesake = |other: &&Json| other["metadata"]["name"] == profile["metadata"]["name"];
-        let Some(export) = stored.iter().find(is_namesake) else {
-            pause_at_base(*file, profile, old, sources);
-            continue;
-        };
+        let Some(export) = stored.iter().find(is_namesake) else { continue };
         let [old, new] = [&before, &after].map(|profiles| {
             let namesakes = profiles.iter().map(|(_, other)| other).filter(is_namesake);
             namesakes.flat_map(list_image_versions).collect::<HashSet<_>>()
         });
         let mut profile = profile.clone();
         add_kubernetes_versions(&mut profile, export);
-        add_paused_images(&mut profile, export);
         // The export does not show whether the controller adds a version that the change removes.
         let is_synchronized = after.iter().any(|(_, other)| is_namesake(&other));
         if (!is_synchronized || old.is_subset(&new)) && export["spec"]["machineImages"].is_array() {
@@ -54,44 +56,9 @@ pub fn add_synchronized_entries(old: &[InputFile], current: &[InputFile], source
     }
 }
 
-fn replace_profile(file: FileId, profile: &Json, sources: &mut Sources) {
+pub(super) fn replace_profile(file: FileId, profile: &Json, sources: &mut Sources) {
     if let Ok(text) = yaml::write(profile) {
         sources.add_synchronized_entries(file, text, !has_marker(profile));
-    }
-}
-
-/// A change that pauses the images leaves those of the `old` revision in place.
-fn pause_at_base(file: FileId, profile: &Json, old: &[InputFile], sources: &mut Sources) {
-    if !is_paused(profile) {
-        return;
-    }
-    let embedded =
-        old.iter().map(|input| sources.get(input.file)).filter(|source| source.embedding.is_some());
-    let mut objects = embedded.filter_map(|source| yaml::read(source.text()).first()?.to_json());
-    let is_namesake = |other: &Json| {
-        other["kind"] == profile["kind"] && other["metadata"]["name"] == profile["metadata"]["name"]
-    };
-    if let Some(previous) = objects.find(is_namesake).filter(|previous| !is_paused(previous)) {
-        let mut profile = profile.clone();
-        add_paused_images(&mut profile, &previous);
-        replace_profile(file, &profile, sources);
-    }
-}
-
-fn is_paused(profile: &Json) -> bool {
-    profile["spec"]["providerConfig"] == PAUSED_IMAGES
-}
-
-fn add_paused_images(profile: &mut Json, stored: &Json) {
-    if is_paused(profile)
-        && let Some(spec) = profile["spec"].as_object_mut()
-    {
-        for name in PAUSED_FIELDS {
-            match stored["spec"].get(name) {
-                Some(value) => spec.insert(name.to_owned(), value.clone()),
-                None => spec.remove(name),
-            };
-        }
     }
 }
 
@@ -104,11 +71,16 @@ fn has_marker(value: &Json) -> bool {
     }
 }
 
-fn read_incomplete_profiles(inputs: &[InputFile], sources: &Sources) -> Vec<(FileId, Json)> {
+/// Reads the extracted profiles whose source `is_wanted`.
+pub(super) fn read_profiles(
+    inputs: &[InputFile],
+    sources: &Sources,
+    is_wanted: impl Fn(&Source) -> bool,
+) -> Vec<(FileId, Json)> {
     let read = |input: &InputFile| {
-        let source =
-            Some(sources.get(input.file)).filter(|source| source.lacks_synchronized_entries)?;
-        Some((input.file, yaml::read(source.text()).first()?.to_json()?))
+        let source = Some(sources.get(input.file)).filter(|source| is_wanted(source))?;
+        let object = yaml::read(source.text()).first()?.to_json()?;
+        (object["kind"] == "CloudProfile").then_some((input.file, object))
     };
     inputs.iter().filter_map(read).collect()
 }

@@ -7,8 +7,7 @@ use cpcap_base::yaml::{NodeId, NodeValue, Tree};
 use serde_json::Value as Json;
 
 use super::{
-    MANAGED_PROFILE, ManifestExtractor, PAUSE_FIELD, PAUSED_FIELDS, is_supported, may_embed,
-    object_label, string_field,
+    MANAGED_PROFILE, ManifestExtractor, is_supported, may_embed, object_label, string_field,
 };
 
 /// The deployers account for the fields of their own objects.
@@ -24,10 +23,6 @@ pub struct Wrapper {
     pub manifests: Vec<String>,
     /// The scalar values by path, each with its location.
     pub fields: BTreeMap<String, (Json, Span)>,
-    /// The images and the `providerConfig` of a ManagedCloudProfile, each with its name and location.
-    images: Vec<(&'static str, Json, Span)>,
-    /// Whether its controller does not apply those.
-    is_paused: bool,
     /// Its location. `None` if it is written inside a string, to which the other spans then refer.
     pub span: Option<Span>,
 }
@@ -55,8 +50,6 @@ impl ManifestExtractor {
             label: object_label(tree, node),
             manifests: self.manifests[known..].iter().map(|found| found.label.clone()).collect(),
             fields: BTreeMap::new(),
-            images: Vec::new(),
-            is_paused: false,
             span: (self.depth == 0).then(|| tree.span(node)),
         };
         wrapper.add_fields(tree, node, "", false);
@@ -77,9 +70,6 @@ impl Wrapper {
                 let separator = if path.is_empty() { "" } else { "." };
                 for entry in tree.entries(node) {
                     let key = tree.key(entry.key);
-                    if is_managed && key == "cloudProfile" {
-                        self.add_images(tree, node, entry.value);
-                    }
                     let is_skipped = match (kind, key) {
                         // Each entry is a manifest, or belongs to another object.
                         ("Secret" | "ConfigMap", "data" | "stringData" | "binaryData") => true,
@@ -107,23 +97,6 @@ impl Wrapper {
             }
             _ => drop(self.fields.insert(path.to_owned(), (tree.to_json(node), tree.span(node)))),
         }
-    }
-
-    fn add_images(&mut self, tree: &Tree<'_>, spec: NodeId, profile: NodeId) {
-        self.is_paused = tree
-            .get(spec, PAUSE_FIELD)
-            .is_some_and(|entry| tree.value(entry.value) == NodeValue::Bool(true));
-        for name in PAUSED_FIELDS {
-            let entry = tree.get(profile, name);
-            let value = entry.map(|entry| tree.to_json(entry.value)).unwrap_or_default();
-            self.images.push((name, value, tree.span(entry.map_or(profile, |entry| entry.key))));
-        }
-    }
-
-    /// Returns a field that differs from that of `previous` while the images are paused.
-    pub fn find_paused_edit(&self, previous: &Self) -> Option<(&'static str, Span)> {
-        let mut pairs = self.images.iter().zip(&previous.images).filter(|_| self.is_paused);
-        pairs.find(|(new, old)| new.1 != old.1).map(|((name, _, span), _)| (*name, *span))
     }
 
     /// Returns the paths of the fields that differ from those of `other`.

@@ -75,6 +75,8 @@ pub struct Source {
     /// Whether this is the profile of a ManagedCloudProfile whose synchronized entries are unknown.
     #[doc(hidden)]
     pub lacks_synchronized_entries: bool,
+    #[doc(hidden)]
+    pub pause: Option<ImagePause>,
     /// Any value may be the data of a Secret, so excerpts show only those that they point to.
     #[doc(hidden)]
     pub is_confidential: bool,
@@ -152,6 +154,16 @@ pub enum Embedding {
     Inline(Place),
     /// As a string. The surrounding lines may be secret, so excerpts do not show them.
     Text,
+}
+
+/// What is known about the profile of a ManagedCloudProfile with `machineImagesPaused`.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ImagePause {
+    /// Whether its images come from an export. Otherwise they may not be the stored ones.
+    pub is_stored: bool,
+    /// A field that the change edits, and that the controller leaves as it is.
+    pub unapplied_field: Option<&'static str>,
 }
 
 impl Source {
@@ -310,6 +322,7 @@ impl Source {
             rendered_from: self.rendered_from.clone(),
             embedding: self.embedding,
             lacks_synchronized_entries: self.lacks_synchronized_entries,
+            pause: self.pause,
             is_confidential: self.is_confidential,
             may_feed_secrets: self.may_feed_secrets,
             is_chart_template: self.is_chart_template,
@@ -681,6 +694,13 @@ impl Sources {
                 lacks_synchronized_entries: !is_complete,
                 ..source.with_text(text)
             });
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn set_pause(&mut self, id: FileId, pause: ImagePause) {
+        if let Some(source) = self.files.get_mut(id.0 as usize) {
+            Arc::make_mut(source).pause = Some(pause);
         }
     }
 

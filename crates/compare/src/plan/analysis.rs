@@ -14,7 +14,9 @@ use cpcap_gardener::flavor_map::comparison::EditTrust;
 
 use super::dry_run::IsolatedSimulation;
 use super::gaps::missing_profiles::sort_missing_profiles;
+use super::gaps::paused_images::find_paused_profiles;
 use super::gaps::placeholders::PlaceholderReview;
+use super::gaps::unknown_kinds::find_unchecked_objects;
 use super::gaps::unreadable_values::find_unreadable_values;
 use super::gaps::{missing_shoots, open_questions, stored_coverage, unseen_shoots};
 use super::new_pools::find_lost_variants;
@@ -161,6 +163,8 @@ pub(super) fn analyze_pairs<'a>(
     neighbor_hazards.extend(find_capped_shoots(compared));
     neighbor_hazards.extend(find_lost_variants(pairs, compared, &objects, &rejected));
 
+    gaps.notes.extend(find_unchecked_objects(&paired));
+    gaps.notes.extend(find_paused_profiles(pairs, compared));
     gaps.append(paired.pairing_gaps);
     gaps.append(stored_coverage::find_missing_shoots(pairs, exports, shared, sources));
     let unseen = unseen_shoots::find_unseen_users(pairs, &objects, compared, &rejected);

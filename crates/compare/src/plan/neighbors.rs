@@ -19,7 +19,7 @@ pub(super) fn find_rejections(
     let neighbors = Neighbors::new(paired.sources, &current, Some(&base));
     let changed = paired.pairs.iter().filter(|pair| pair.is_selected_change());
     let objects = changed.filter_map(|pair| pair.new);
-    let mut findings = check_neighbors(objects, &neighbors, NeighborScope::Change, settings.now);
+    let mut findings = check_neighbors(objects, &neighbors, NeighborScope::Change, settings);
     findings.extend(
         check_reference_order(&neighbors, has_server_dry_run)
             .into_iter()

@@ -1,6 +1,6 @@
 //! The one loader of all commands. Only the way in which they find their manifests differs.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use cpcap_analysis::landscape::InputFile;
 use cpcap_analysis::probes::probe_inputs;
 use cpcap_base::config::Settings;
 use cpcap_base::model::time::Time;
-use cpcap_base::source::{FileId, Sources};
+use cpcap_base::source::{FileId, Source, Sources};
 use cpcap_host::paths::{identify_path, matches_patterns, normalize_path};
 use cpcap_host::{CliError, CliResult, Io, memory};
 
@@ -279,6 +279,7 @@ impl<'a> Loader<'a> {
             let current = [&loaded.primary[..], &loaded.context].concat();
             add_synchronized_entries(&loaded.old, &current, &mut loaded.sources);
         }
+        warn_about_paused_images(&landscapes, io);
         let stored_advice = if request.validates_files {
             "select its landscape with --landscape"
         } else {
@@ -412,4 +413,21 @@ fn stdin_file(
         .first()
         .filter(|input| reads_stdin && !failed && input.fault.is_none())
         .map(|input| input.file)
+}
+
+/// A comparison says this in its report, and only if the change depends on the images.
+fn warn_about_paused_images(landscapes: &[LoadedInputs<'_>], io: &mut Io<'_>) {
+    let mut names = BTreeSet::new();
+    for loaded in landscapes.iter().filter(|loaded| loaded.old.is_empty()) {
+        let inputs = loaded.primary.iter().chain(&loaded.context);
+        let sources = inputs.map(|input| loaded.sources.get(input.file));
+        let assumed = sources.filter(|source| source.pause.is_some_and(|pause| !pause.is_stored));
+        names.extend(assumed.map(Source::name));
+    }
+    for name in names {
+        io.complain(&format!(
+            "warning: {name} has `machineImagesPaused`, so its images may not be the stored ones; \
+             --stored or --live shows those"
+        ));
+    }
 }

@@ -270,7 +270,7 @@ impl<'a> LintRequest<'a> {
             input.items.iter(),
             neighbors,
             NeighborScope::Files(&files),
-            self.settings.now,
+            self.settings,
         ));
     }
 }

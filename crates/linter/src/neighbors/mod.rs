@@ -17,8 +17,8 @@ use std::collections::HashSet;
 use cpcap_analysis::landscape::DecodedObject;
 use cpcap_analysis::neighbors::Neighbors;
 use cpcap_analysis::neighbors::object::InputObject;
+use cpcap_base::config::Settings;
 use cpcap_base::finding::Finding;
-use cpcap_base::model::time::Time;
 use cpcap_base::source::FileId;
 
 use crate::rules::{FindingBuilder, Rule};
@@ -37,7 +37,7 @@ pub fn check_neighbors<'a>(
     objects: impl Iterator<Item = &'a DecodedObject<'a>>,
     neighbors: &Neighbors<'a>,
     scope: NeighborScope<'_>,
-    now: Time,
+    settings: &Settings,
 ) -> Vec<Finding> {
     let is_checked = |item: &&DecodedObject<'_>| {
         item.document.readable()
@@ -47,7 +47,7 @@ pub fn check_neighbors<'a>(
     };
     let (shoots, profiles): (Vec<_>, Vec<_>) =
         objects.filter(is_checked).partition(|item| item.is_shoot());
-    let check = NeighborCheck { shoots: &shoots, neighbors, scope, now };
+    let check = NeighborCheck { shoots: &shoots, neighbors, scope, settings };
     let mut findings = Vec::new();
     domains::check_domains(check, &mut findings);
     domains::check_primary_providers(check, &mut findings);
@@ -71,7 +71,7 @@ struct NeighborCheck<'c, 'a> {
     shoots: &'c [&'a DecodedObject<'a>],
     neighbors: &'c Neighbors<'a>,
     scope: NeighborScope<'c>,
-    now: Time,
+    settings: &'c Settings,
 }
 
 impl NeighborCheck<'_, '_> {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use cpcap_analysis::messages::{join_truncated, quoted, suggest_alternatives};
 use cpcap_analysis::neighbors::Neighbors;
 use cpcap_analysis::neighbors::object::{EXTENSION_PROFILE, InputObject, literal};
+use cpcap_base::config::Operation;
 use cpcap_base::finding::{ErrorType, Finding};
 use cpcap_base::model::cloudprofile::ExpirableVersion;
 use cpcap_base::model::constraint::Constraint;
@@ -75,7 +76,12 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     }
     for item in check.shoots {
         let shoot = InputObject::from(*item);
-        let previous = neighbors.previous(shoot).map(list_pins).unwrap_or_default();
+        let previous = neighbors.previous(shoot).map(list_pins);
+        // A lone manifest may be that of a Shoot that has had its pins for a long time.
+        let knows_history = previous.is_some()
+            || neighbors.base.is_some()
+            || check.settings.operation == Operation::Create;
+        let previous = previous.unwrap_or_default();
         for pin in list_pins(shoot) {
             let is_new = !previous
                 .iter()
@@ -91,7 +97,8 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
                 && let Some(profile) = find_profile(neighbors, shoot, pin.extension)
                 && !was_offered(profile)
                 && let Some(offer) = Offer::read(profile)
-                && let Some(report) = report_pin(&pin, &offer, is_new, check.now)
+                && let Some(report) =
+                    report_pin(&pin, &offer, is_new && knows_history, check.settings.now)
             {
                 RULE.object_reporter(item, out).report(report.value(pin.version));
             }

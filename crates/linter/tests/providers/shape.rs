@@ -2,6 +2,7 @@
 //! clear.
 
 use cpcap_base::finding::Severity;
+use cpcap_base::sort::StableSort as _;
 
 use crate::{BOTH, HEADER, MAPPED, lint_object, profile};
 
@@ -14,7 +15,7 @@ fn fixed(text: &str, rule: &str) -> String {
     assert!(fix.safe);
     let mut fixed = text.to_owned();
     let mut edits = fix.edits.clone();
-    edits.sort_by_key(|edit| edit.span);
+    edits.stable_sort_by_key(|edit| edit.span);
     for edit in edits.iter().rev() {
         fixed.replace_range(edit.span.range(), &edit.text);
     }

@@ -38,7 +38,9 @@ pub use losses::ImageLoss;
 pub use previous_stage::PreviousStage;
 
 pub use crate::editing::EditInputs;
-use crate::editing::{AssessmentStorage, EditError, EditedFiles, find_version, require_editable};
+use crate::editing::{
+    AssessmentStorage, EditError, EditedFiles, find_version, require_editable, require_unpaused,
+};
 use cpcap_analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use cpcap_analysis::resolution::image_locations::ImageReferenceField;
 use cpcap_analysis::uses::{EntryKey, EntryKind, entry_title};
@@ -301,6 +303,7 @@ pub fn add_version<T>(
         }));
     }
     require_editable(item, &snapshot)?;
+    require_unpaused(item, entry)?;
     let promotion = Promotion { item, version, request, options, settings };
     Ok(promotion.run(inputs, &files, report)?)
 }

@@ -16,7 +16,7 @@ use cpcap_gardener::provider::part::Webhook;
 use cpcap_linter::lint::describe_uncertainty;
 
 use super::{AddRequest, EditInputs};
-use crate::editing::{EditError, find_version, require_editable};
+use crate::editing::{EditError, find_version, require_editable, require_unpaused};
 
 /// Returns the profile and the version to copy. A CloudProfile takes precedence over the
 /// NamespacedCloudProfiles that override its versions, unless only one of those has the preview
@@ -210,6 +210,7 @@ pub(super) fn check_profile<'a>(
     entry: EntryKey<'_>,
 ) -> Result<(), EditError> {
     require_editable(item, snapshot)?;
+    require_unpaused(item, entry)?;
     if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_))
         && let Err(uncertainty) = snapshot.parent_of(item)
     {

@@ -13,7 +13,6 @@ mod neighbors;
 mod new_findings;
 pub mod policy;
 mod reported;
-mod unknown_kinds;
 mod unread_neighbors;
 mod unused_bindings;
 mod wrappers;
@@ -74,9 +73,7 @@ pub struct ChangeFindings {
     /// The names of the unread files that a Shoot may depend on, each with its finding.
     unread_files: Vec<(String, Finding)>,
     /// The first changed field of each object that contains a manifest, with its finding.
-    wrapper_edits: wrappers::WrapperEdits,
-    /// The changed objects of kinds that cpcap does not validate.
-    unchecked_objects: Vec<Finding>,
+    wrapper_edits: Vec<(String, Finding)>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
     /// Whether the new revision has no profile or Shoot, but an object that a Shoot elsewhere refers to.
@@ -125,22 +122,9 @@ impl ChangeFindings {
             SourceMap::new(sources).relocate(&mut finding);
             assessment.add_gap(CoverageGap::UnreadFile, GapSubject::File(name), finding);
         }
-        for (field, mut finding) in self.wrapper_edits.unanalyzed {
+        for (field, mut finding) in self.wrapper_edits {
             SourceMap::new(sources).relocate(&mut finding);
             assessment.add_unanalyzed_field(field, finding, sources);
-        }
-        for mut finding in self.wrapper_edits.paused {
-            SourceMap::new(sources).relocate(&mut finding);
-            let file = GapSubject::File(sources.get(finding.place.file).name().to_owned());
-            assessment.add_gap(CoverageGap::NotApplied, file, finding);
-        }
-        for mut finding in self.unchecked_objects {
-            SourceMap::new(sources).relocate(&mut finding);
-            assessment.add_gap(
-                CoverageGap::UnknownKind,
-                GapSubject::from(&*finding.subject),
-                finding,
-            );
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);
@@ -209,7 +193,6 @@ pub fn check_change<'a>(
         neighbor_edits,
         unread_files,
         wrapper_edits,
-        unchecked_objects: unknown_kinds::find_unchecked_objects(&files),
         dry_run,
         has_only_dependencies,
     };

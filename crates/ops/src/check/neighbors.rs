@@ -4,8 +4,8 @@ use std::collections::HashSet;
 
 use cpcap_analysis::messages::{join_truncated, quoted};
 use cpcap_analysis::neighbors::object::{
-    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SECRET, SHOOT, generates_secret,
-    has_placeholder, literal,
+    CONFIG_MAP, CONTROLLER_REGISTRATION, EXTENSION_PROFILE, InputObject, PROJECT, SECRET, SHOOT,
+    generates_secret, has_placeholder, literal,
 };
 use cpcap_analysis::neighbors::references::{
     ExtensionType, ReferenceTarget, ShootReference, is_registration, list_registered_types,
@@ -111,6 +111,7 @@ pub(super) fn list_changed_neighbors(
     }
     let mut dependencies = find_references(neighbors, base, request.unread_files);
     dependencies.extend(find_memberships(neighbors, base));
+    dependencies.extend(find_removed_offers(neighbors, base));
     let by_object = dependencies.into_iter().map(|dependency| (dependency.object.id(), dependency));
     let map = SourceMap::new(neighbors.sources);
     let describe = |(_, users): (_, Vec<Dependency<'_>>)| {
@@ -211,6 +212,11 @@ fn classify_removal<'a>(
     if let Some(generator) = manifests.find_generator(target) {
         return Some(NeighborEdit::Generated(generator.kind));
     }
+    Some(classify_deletion(neighbors, old))
+}
+
+/// Tells whether the deployer deletes an object whose only manifest is gone.
+fn classify_deletion<'a>(neighbors: &Neighbors<'a>, old: InputObject<'a>) -> NeighborEdit<'a> {
     let units = &neighbors.sources.units;
     let owners = units
         .old
@@ -219,7 +225,7 @@ fn classify_removal<'a>(
         .map(|(units, key)| units.find_all(&key))
         .unwrap_or_default();
     let is_deleted = owners.is_empty() || owners.into_iter().any(|owner| units.deletes(owner));
-    Some(if is_deleted { NeighborEdit::Removed } else { NeighborEdit::Orphaned })
+    if is_deleted { NeighborEdit::Removed } else { NeighborEdit::Orphaned }
 }
 
 /// Finds a changed or removed object without a namespace that has the name of `target`.
@@ -268,6 +274,37 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
         }
     }
     found.extend(find_extension_users(neighbors, base, &registrations));
+    found
+}
+
+/// Finds the removed ExtensionProfiles from which a Shoot pins a version.
+fn find_removed_offers<'a>(
+    neighbors: &Neighbors<'a>,
+    base: &ObjectIndex<'a>,
+) -> Vec<Dependency<'a>> {
+    let manifests = &neighbors.manifests;
+    let mut found = Vec::new();
+    for &object in base.of_kind(EXTENSION_PROFILE) {
+        if !manifests.namesakes(object).is_empty() || manifests.hides_names(object.kind) {
+            continue;
+        }
+        let is_pinned = |extension: &Cursor<'_>| {
+            let versions =
+                extension.field("components").list(|item| item.field("version").is_set());
+            literal(extension.field("type")) == Some(object.name) && versions.contains(&true)
+        };
+        let pins = |shoot: &InputObject<'a>| {
+            shoot.get("spec.extensions").list(|item| item).iter().any(is_pinned)
+        };
+        found.extend(neighbors.shoots().filter(pins).map(|shoot| Dependency {
+            object,
+            old: Some(object),
+            edit: classify_deletion(neighbors, object),
+            role: "source of a pinned version",
+            parsed_key: None,
+            shoot,
+        }));
+    }
     found
 }
 

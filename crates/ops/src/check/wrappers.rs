@@ -14,18 +14,11 @@ use super::CheckRequest;
 const CODE: &str = "check/wrapper-changed";
 const MAX_LISTED: usize = 3;
 
-#[derive(Default)]
-pub(super) struct WrapperEdits {
-    /// A finding for each edited wrapper, with the path of its first changed field.
-    pub unanalyzed: Vec<(String, Finding)>,
-    /// The edits to the paused images of ManagedCloudProfiles.
-    pub paused: Vec<Finding>,
-}
-
-pub(super) fn find_wrapper_edits(request: CheckRequest<'_>) -> WrapperEdits {
+/// Returns a finding for each edited wrapper, with the path of its first changed field.
+pub(super) fn find_wrapper_edits(request: CheckRequest<'_>) -> Vec<(String, Finding)> {
     let old = list_changed_wrappers(request.old, request.new, request.sources);
     if old.is_empty() {
-        return WrapperEdits::default();
+        return Vec::new();
     }
     // A wrapper is identified by its contents, because its own name can change too.
     let mut by_manifest: HashMap<&str, Vec<&Wrapper>> = HashMap::new();
@@ -53,26 +46,7 @@ pub(super) fn find_wrapper_edits(request: CheckRequest<'_>) -> WrapperEdits {
             Finding::without_rule(CODE, Severity::Warning, Origin::Change, place, message);
         Some((first.to_owned(), Finding { help, ..finding }))
     };
-    let report_pause = |(file, wrapper): &(FileId, Wrapper)| {
-        let known = wrapper.manifests.iter().filter_map(|label| by_manifest.get(label.as_str()));
-        let edits: Option<Vec<_>> =
-            known.flatten().map(|previous| wrapper.find_paused_edit(previous)).collect();
-        let (field, span) = *edits?.first()?;
-        let message = format!(
-            "{} has `machineImagesPaused`, so the edit to `{field}` is not applied",
-            wrapper.label
-        );
-        let place = Place { file: *file, span: wrapper.span.map(|_| span).unwrap_or_default() };
-        let help = Some("it takes effect, and is checked, when you end the pause".to_owned());
-        Some(Finding {
-            help,
-            ..Finding::without_rule(CODE, Severity::Warning, Origin::Change, place, message)
-        })
-    };
-    WrapperEdits {
-        unanalyzed: new.iter().filter_map(report).collect(),
-        paused: new.iter().filter_map(report_pause).collect(),
-    }
+    new.iter().filter_map(report).collect()
 }
 
 /// Lists the wrappers in the `files` that the `other` revision does not share.

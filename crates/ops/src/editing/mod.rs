@@ -12,8 +12,8 @@ pub(super) use entries::{find_version, locate_entry};
 pub use families::ProfileFamilies;
 pub(crate) use review::find_broken_maintenance;
 pub use review::{EditObstacle, ReviewRequest, ReviewStorage, find_rejections};
-pub(super) use selection::require_editable;
 pub use selection::{EditError, EditInputs, EditTarget, list_edit_targets};
+pub(super) use selection::{require_editable, require_unpaused};
 pub(crate) use targets::EditedProfile;
 pub use targets::ProfileChoice;
 

@@ -151,6 +151,22 @@ pub(crate) fn require_editable<'a>(
     }
 }
 
+/// Fails if the controller of a ManagedCloudProfile would not apply an edit of `entry`.
+pub(crate) fn require_unpaused(
+    item: &DecodedObject<'_>,
+    entry: EntryKey<'_>,
+) -> Result<(), EditError> {
+    if item.source.pause.is_none() || entry.image.is_empty() {
+        return Ok(());
+    }
+    let reason = format!(
+        "{} has `machineImagesPaused`, so an edit of its images would not be applied; \
+         end the pause first",
+        messages::describe_object(item)
+    );
+    Err(EditError::Unresolved { reason })
+}
+
 /// A profile that an edit may apply to.
 pub struct EditTarget {
     pub file: FileId,

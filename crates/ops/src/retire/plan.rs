@@ -23,7 +23,7 @@ use cpcap_gardener::matching::Matcher;
 use super::affected_shoots::ProfileValidation;
 use super::combined_edit::CombinedEdit;
 use super::next_edit::NextEdit;
-use super::selection::{find_parent, require_unambiguous, select_profile};
+use super::selection::{find_parent, require_retirable, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementState, deprecation};
@@ -67,7 +67,7 @@ pub fn plan_retirements(
         uses.mark_maintenance_targets(&snapshot, now);
     }
     let profile = select_profile(&uses.profiles, first, inputs)?;
-    require_unambiguous(profile, &snapshot, inputs)?;
+    require_retirable(profile, first.entry, &snapshot, inputs)?;
     let item = profile.item;
     let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
     let parent = find_parent(item, &snapshot)?;

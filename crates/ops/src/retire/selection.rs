@@ -12,18 +12,20 @@ use cpcap_base::model::cloudprofile::CloudProfile;
 use cpcap_base::model::time::Time;
 
 use super::{EditInputs, RetireRequest, cloud_profile_spec};
-use crate::editing::{EditError, require_editable};
+use crate::editing::{EditError, require_editable, require_unpaused};
 
 const MAX_LISTED: usize = 8;
 
-/// Fails if the profile is unreadable, or if it or one of its children is ambiguous.
-pub(super) fn require_unambiguous<'a>(
+/// Fails if the profile is unreadable or paused, or if it or one of its children is ambiguous.
+pub(super) fn require_retirable<'a>(
     profile: &ProfileUses<'a>,
+    entry: EntryKey<'_>,
     snapshot: &Snapshot<'a>,
     inputs: EditInputs<'_>,
 ) -> Result<(), EditError> {
     let item = profile.item;
     require_editable(item, snapshot)?;
+    require_unpaused(item, entry)?;
     let ties = snapshot.ties();
     // A profile in the primary files takes precedence over one of the same name in the context.
     let profile_tie = ties.of(item).filter(|tie| {

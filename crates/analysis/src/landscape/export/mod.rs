@@ -33,8 +33,14 @@ use section::ObjectText;
 use split::{Part, PartKind, split_stream};
 
 /// The kinds that Shoots are checked against.
-const NEIGHBOR_KINDS: [&str; 4] =
-    ["ConfigMap", "ControllerRegistration", "CredentialsBinding", "SecretBinding"];
+const NEIGHBOR_KINDS: [&str; 6] = [
+    "ConfigMap",
+    "ControllerRegistration",
+    "CredentialsBinding",
+    "ExtensionProfile",
+    "Quota",
+    "SecretBinding",
+];
 /// The maximum number of objects in one export.
 const MAX_OBJECTS: usize = 200_000;
 /// The maximum size of one export, after decompression.

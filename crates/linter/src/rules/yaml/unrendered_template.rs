@@ -1,6 +1,4 @@
-use cpcap_analysis::embedded::{
-    PAUSED_IMAGES, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD,
-};
+use cpcap_analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
 use cpcap_analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use cpcap_analysis::messages::pluralize;
 use cpcap_base::finding::{Finding, MissingInput, Severity};
@@ -93,12 +91,6 @@ fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)>
             "the images from `machineImageUpdates` are unknown, so checks that need them were \
              skipped",
             "to check them, lint the CloudProfile from the cluster",
-        ));
-    }
-    if marker == PAUSED_IMAGES {
-        return Some((
-            "`machineImagesPaused` keeps the stored images, so checks that need them were skipped",
-            "to check them, pass the CloudProfile from the cluster with --stored or --live",
         ));
     }
     if marker == SYNCHRONIZED_VERSIONS {

@@ -239,7 +239,8 @@ fn validate_data_volumes(pool: Pool<'_>) {
         });
     }
     let Some(wanted) = pool.field.find("kubeletDataVolumeName") else { return };
-    let names: Vec<&str> = volumes.items().map(|volume| volume.get("name").text()).collect();
+    let mut names: Vec<&str> = volumes.items().map(|volume| volume.get("name").text()).collect();
+    names.dedup();
     if names.contains(&wanted.text()) {
         return;
     }

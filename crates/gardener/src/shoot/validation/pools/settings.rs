@@ -139,7 +139,10 @@ pub(in crate::shoot::validation) fn validate_preserved_share(context: &Validatio
             );
             let mut help = "preserve fewer machines, or raise the pool's `maximum`".to_owned();
             if share <= 100.0 {
-                help += &format!(", or set `clusterAutoscaler.maxTotalUnreadyPercentage: {}`", share.ceil());
+                // The release before the upgrade does not know the field.
+                let is_upgrade = context.request.deployment.previous_release.is_some();
+                let when = if is_upgrade { "after the upgrade " } else { "" };
+                help += &format!(", or {when}set `clusterAutoscaler.maxTotalUnreadyPercentage: {}`", share.ceil());
             }
             preserved.invalid(Conflict, predicate).reported_as(setting).related(setting, "the limit").help(help);
         });

@@ -5,17 +5,17 @@ use std::collections::HashMap;
 
 use cpcap_analysis::landscape::ParsedFile;
 use cpcap_analysis::neighbors::object::{InputObject, list_objects};
+use cpcap_base::coverage::CoverageGap;
 use cpcap_base::finding::{Finding, Origin, Severity};
 use cpcap_base::model::object::{ObjectKind, is_of_group, is_skipped_kind};
 use cpcap_base::release::NEWER_KINDS;
 
-use super::files::ChangeFiles;
+use crate::plan::pairing::PairedRevisions;
+use crate::plan::results::diagnostics::Diagnostic;
 
-/// Returns a finding for each such object that is added, edited or removed.
-pub(super) fn find_unchecked_objects<'a>(files: &ChangeFiles<'a>) -> Vec<Finding> {
-    let mut changed = files.new.clone();
-    changed.retain(|file| !files.unchanged.contains(&file.file));
-    let (old, new) = (list_unknown(&files.replaced), list_unknown(&changed));
+/// Returns a gap for each such object that is added, edited or removed.
+pub(in crate::plan) fn find_unchecked_objects<'a>(paired: &PairedRevisions<'a>) -> Vec<Diagnostic> {
+    let (old, new) = (list_unknown(paired.old.files), list_unknown(paired.new.files));
     let identify = |object: &InputObject<'a>| (object.kind, object.namespace, object.name);
     let mut previous: HashMap<_, Vec<_>> = HashMap::new();
     for object in &old {
@@ -33,16 +33,17 @@ pub(super) fn find_unchecked_objects<'a>(files: &ChangeFiles<'a>) -> Vec<Finding
     }
     let removed = old.iter().filter(|object| previous.contains_key(&identify(object)));
     findings.extend(removed.map(|object| report(*object, "removal")));
-    findings
+    findings.retain(|finding| paired.selection.contains(finding.place.file));
+    findings.into_iter().map(|finding| Diagnostic::gap(CoverageGap::UnknownKind, finding)).collect()
 }
 
-fn list_unknown<'a>(files: &[&'a ParsedFile<'a>]) -> Vec<InputObject<'a>> {
+fn list_unknown<'a>(files: &'a [ParsedFile<'a>]) -> Vec<InputObject<'a>> {
     let is_unknown = |object: &InputObject<'_>| {
         ObjectKind::from_name(object.kind).is_none()
             && (NEWER_KINDS.contains(&object.kind) || !is_skipped_kind(object.kind))
             && is_of_group(*object.get("apiVersion").string())
     };
-    files.iter().flat_map(|file| list_objects(file)).filter(is_unknown).collect()
+    files.iter().flat_map(list_objects).filter(is_unknown).collect()
 }
 
 fn report(object: InputObject<'_>, edit: &str) -> Finding {
