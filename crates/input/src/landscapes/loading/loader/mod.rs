@@ -348,6 +348,7 @@ impl<'a> ManifestLoader<'a> {
             let known = self.sources.get(input.file);
             let mut origins = known.rendered_from().into_iter().flatten();
             known.text() == source.text()
+                && known.pause.is_some() == source.pause.is_some()
                 && origin
                     .as_ref()
                     .is_none_or(|path| origins.any(|file| self.sources.get(*file).path() == path))
