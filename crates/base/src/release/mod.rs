@@ -191,6 +191,12 @@ impl fmt::Display for ParseReleaseError {
 
 impl std::error::Error for ParseReleaseError {}
 
+impl serde::Serialize for GardenerRelease {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
 impl std::str::FromStr for GardenerRelease {
     type Err = ParseReleaseError;
 

@@ -183,9 +183,10 @@ pub struct Summary {
     /// The fixes applied by `--fix`. The other totals describe the remaining findings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fixes: Option<FixCounts>,
-    /// A selected Gardener release that cpcap does not know.
+    /// A selected Gardener release that cpcap does not know, such as `1.170`.
     #[doc(hidden)]
-    #[serde(skip)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
     pub unknown_release: Option<GardenerRelease>,
 }
 
