@@ -29,7 +29,8 @@ fn lint(case: &Value) -> Result<Vec<Value>, String> {
         format!("lint object.yaml --with=profile.yaml --format=json --now={}", text(case, "now"));
     let is_core = case["area"] != "provider-shoot";
     if is_core {
-        command += " --provider-rules=off";
+        command +=
+            &format!(" --provider-rules=off --gardener-version={}", super::recorded::RELEASE);
     }
     command += match case["input"].get("old") {
         None => " --operation=create",
