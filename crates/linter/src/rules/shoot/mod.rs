@@ -19,7 +19,7 @@ mod contradicting_profile_name;
 mod deprecated_default_image;
 mod deprecated_setting;
 mod disabled_addon;
-pub(super) mod disabled_in_place_updates;
+pub(crate) mod disabled_in_place_updates;
 pub(crate) mod domain_in_use;
 pub(super) mod duplicate_name;
 mod duplicate_value;
