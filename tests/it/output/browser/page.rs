@@ -2,16 +2,16 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::common::{Dir, root, run_in};
+use crate::common::{Dir, run_in, samples};
 use crate::output::browser::Tab;
 use crate::output::browser::axe::assert_accessible;
 
-/// Runs a command in the repository root and saves its page. `check` gets its own repository.
+/// Runs a command on the samples and saves its page. `check` gets its own repository.
 pub fn page(dir: &Dir, args: &str) -> PathBuf {
     let args: Vec<&str> = args.split_whitespace().collect();
     match args[0] {
         "check" => page_of(dir, crate::commands::check::rejected_change().path(), &args),
-        _ => page_of(dir, &root(), &args),
+        _ => page_of(dir, &samples(), &args),
     }
 }
 
