@@ -3,6 +3,7 @@
 //! so that findings never quote the rest of a Secret.
 
 mod paused;
+mod profiles;
 pub mod synchronized;
 pub mod wrappers;
 

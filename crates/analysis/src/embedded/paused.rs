@@ -3,7 +3,7 @@
 use cpcap_base::source::{ImagePause, Source, Sources};
 use serde_json::Value as Json;
 
-use super::synchronized::{read_profiles, replace_profile};
+use super::profiles::{read_profiles, replace_profile};
 use crate::landscape::InputFile;
 
 const PAUSED_FIELDS: [&str; 2] = ["machineImages", "providerConfig"];

@@ -3,12 +3,12 @@
 use std::collections::HashSet;
 
 use cpcap_base::model::object::ObjectKind;
-use cpcap_base::source::{Embedding, FileId, Place, Source, Sources};
-use cpcap_base::yaml;
+use cpcap_base::source::{Embedding, Place, Source, Sources};
 use serde_json::Value as Json;
 
 use super::paused::keep_paused_images;
-use super::{CONTROLLER_MARKERS, SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
+use super::profiles::{read_profiles, replace_profile};
+use super::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
 use crate::landscape::{InputFile, Landscape, parse_files};
 
 const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
@@ -54,35 +54,6 @@ pub fn add_synchronized_entries(old: &[InputFile], current: &[InputFile], source
         }
         replace_profile(*file, &profile, sources);
     }
-}
-
-pub(super) fn replace_profile(file: FileId, profile: &Json, sources: &mut Sources) {
-    if let Ok(text) = yaml::write(profile) {
-        sources.add_synchronized_entries(file, text, !has_marker(profile));
-    }
-}
-
-/// Returns whether a value still has a placeholder for synchronized entries.
-fn has_marker(value: &Json) -> bool {
-    match value {
-        Json::Array(items) => items.iter().any(has_marker),
-        Json::Object(fields) => fields.values().any(has_marker),
-        value => CONTROLLER_MARKERS.iter().any(|marker| value == marker),
-    }
-}
-
-/// Reads the extracted profiles whose source `is_wanted`.
-pub(super) fn read_profiles(
-    inputs: &[InputFile],
-    sources: &Sources,
-    is_wanted: impl Fn(&Source) -> bool,
-) -> Vec<(FileId, Json)> {
-    let read = |input: &InputFile| {
-        let source = Some(sources.get(input.file)).filter(|source| is_wanted(source))?;
-        let object = yaml::read(source.text()).first()?.to_json()?;
-        (object["kind"] == "CloudProfile").then_some((input.file, object))
-    };
-    inputs.iter().filter_map(read).collect()
 }
 
 fn read_stored_profiles(inputs: &[InputFile], sources: &Sources) -> Vec<Json> {

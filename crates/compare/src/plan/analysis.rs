@@ -163,7 +163,8 @@ pub(super) fn analyze_pairs<'a>(
     neighbor_hazards.extend(find_capped_shoots(compared));
     neighbor_hazards.extend(find_lost_variants(pairs, compared, &objects, &rejected));
 
-    gaps.notes.extend(find_unchecked_objects(&paired));
+    let files = Revisions::new(paired.old.files, paired.new.files);
+    gaps.notes.extend(find_unchecked_objects(files, |file| selection.contains(file)));
     gaps.notes.extend(find_paused_profiles(pairs, compared));
     gaps.append(paired.pairing_gaps);
     gaps.append(stored_coverage::find_missing_shoots(pairs, exports, shared, sources));

@@ -9,13 +9,17 @@ use cpcap_base::coverage::CoverageGap;
 use cpcap_base::finding::{Finding, Origin, Severity};
 use cpcap_base::model::object::{ObjectKind, is_of_group, is_skipped_kind};
 use cpcap_base::release::NEWER_KINDS;
+use cpcap_base::revisions::Revisions;
+use cpcap_base::source::FileId;
 
-use crate::plan::pairing::PairedRevisions;
 use crate::plan::results::diagnostics::Diagnostic;
 
 /// Returns a gap for each such object that is added, edited or removed.
-pub(in crate::plan) fn find_unchecked_objects<'a>(paired: &PairedRevisions<'a>) -> Vec<Diagnostic> {
-    let (old, new) = (list_unknown(paired.old.files), list_unknown(paired.new.files));
+pub(in crate::plan) fn find_unchecked_objects<'a>(
+    files: Revisions<&'a [ParsedFile<'a>]>,
+    is_selected: impl Fn(FileId) -> bool,
+) -> Vec<Diagnostic> {
+    let (old, new) = (list_unknown(files.old), list_unknown(files.new));
     let identify = |object: &InputObject<'a>| (object.kind, object.namespace, object.name);
     let mut previous: HashMap<_, Vec<_>> = HashMap::new();
     for object in &old {
@@ -33,7 +37,7 @@ pub(in crate::plan) fn find_unchecked_objects<'a>(paired: &PairedRevisions<'a>) 
     }
     let removed = old.iter().filter(|object| previous.contains_key(&identify(object)));
     findings.extend(removed.map(|object| report(*object, "removal")));
-    findings.retain(|finding| paired.selection.contains(finding.place.file));
+    findings.retain(|finding| is_selected(finding.place.file));
     findings.into_iter().map(|finding| Diagnostic::gap(CoverageGap::UnknownKind, finding)).collect()
 }
 
