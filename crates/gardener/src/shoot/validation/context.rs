@@ -12,7 +12,6 @@ use cpcap_base::revisions::Revisions;
 
 use super::cidr::CidrField;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
-use super::quotas::BindingQuota;
 use super::version::VersionGuard;
 use crate::field_support::FieldClassifier;
 use crate::provider::shoots::ShootWebhook;
@@ -69,6 +68,14 @@ pub(crate) struct ShootEnvironment<'a> {
     pub profile_config: Option<Cursor<'a>>,
     pub preview: Preview,
     pub run_profile_check: Option<&'a ProfileCheckRunner<'a>>,
+}
+
+/// A Quota that the binding of a Shoot lists.
+#[derive(Clone, Copy, Debug)]
+pub struct BindingQuota<'a> {
+    pub name: &'a str,
+    /// Its `clusterLifetimeDays`, if the Quota is in the input.
+    pub lifetime_days: Option<i64>,
 }
 
 /// A comparison of a Shoot with its profile's `providerConfig`.

@@ -42,12 +42,12 @@ use crate::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
 pub use cleanup::{BindingSuccessor, name_migrated_binding, plan_cleanup, plan_routine_cleanup};
+pub use context::BindingQuota;
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub(crate) use context::{ShootRevision, ValidationRequest};
 pub use field::UnknownValues;
 pub use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
-pub use quotas::BindingQuota;
 pub use uncertain::UncertainViolation;
 pub use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
 

@@ -3,18 +3,10 @@
 use cpcap_base::model::time::Time;
 use cpcap_base::release::Behavior;
 
-use super::context::ValidationContext;
+use super::context::{BindingQuota, ValidationContext};
 use super::field::ShootField;
 use super::violation::ViolationKind::{Conflict, Malformed, OutOfRange};
 use crate::shoot::ProfileCatalog;
-
-/// A Quota that the binding of a Shoot lists.
-#[derive(Clone, Copy, Debug)]
-pub struct BindingQuota<'a> {
-    pub name: &'a str,
-    /// Its `clusterLifetimeDays`, if the Quota is in the input.
-    pub lifetime_days: Option<i64>,
-}
 
 const EXPIRATION: &str = "shoot.gardener.cloud/expiration-timestamp";
 const SECONDS_PER_DAY: i64 = 86_400;
