@@ -8,8 +8,8 @@ use crate::landscape::InputFile;
 
 const PAUSED_FIELDS: [&str; 2] = ["machineImages", "providerConfig"];
 
-/// Gives each paused profile the `stored` images. Those of the `old` revision stand in for them,
-/// and without one, the profile stays as it is written.
+/// Gives each paused profile the `stored` images. Without an export, it gets those of the `old`
+/// revision. Without either, it stays as it is written.
 pub(super) fn keep_paused_images(
     old: &[InputFile],
     current: &[InputFile],
