@@ -37,6 +37,12 @@ pub(super) struct ClientSupport {
     pub plain_hovers: bool,
     /// Prefers plain text to Markdown in completion documentation.
     pub plain_documentation: bool,
+    /// Supports nested document symbols.
+    pub nests_symbols: bool,
+    /// Supports code actions that are no commands.
+    pub action_literals: bool,
+    /// Supports `textDocument/prepareRename`.
+    pub prepares_rename: bool,
     /// Supports `window/showDocument`.
     pub shows_documents: bool,
     /// Supports `workspace/configuration`.
@@ -68,6 +74,10 @@ impl ClientSupport {
             plain_documentation: prefers_plain_text(
                 "/textDocument/completion/completionItem/documentationFormat",
             ),
+            nests_symbols: is_set("/textDocument/documentSymbol/hierarchicalDocumentSymbolSupport"),
+            action_literals: raw["textDocument"]["codeAction"]["codeActionLiteralSupport"]
+                .is_object(),
+            prepares_rename: is_set("/textDocument/rename/prepareSupport"),
             shows_documents: is_set("/window/showDocument/support"),
             configures: is_set("/workspace/configuration"),
             registers_settings: is_set("/workspace/didChangeConfiguration/dynamicRegistration"),
@@ -86,6 +96,25 @@ impl ClientSupport {
         })
     }
 
+    /// An action carries its edit, which a command cannot.
+    fn describe_actions(self) -> Option<CodeActionProviderCapability> {
+        let kinds =
+            vec![CodeActionKind::QUICKFIX, CodeActionKind::REFACTOR_REWRITE, features::FIX_ALL];
+        let options =
+            CodeActionOptions { code_action_kinds: Some(kinds), ..CodeActionOptions::default() };
+        self.action_literals.then_some(CodeActionProviderCapability::Options(options))
+    }
+
+    fn describe_rename(self) -> OneOf<bool, RenameOptions> {
+        if !self.prepares_rename {
+            return OneOf::Left(true);
+        }
+        OneOf::Right(RenameOptions {
+            prepare_provider: Some(true),
+            work_done_progress_options: WorkDoneProgressOptions::default(),
+        })
+    }
+
     /// The capabilities to announce to this client.
     pub(crate) fn server_capabilities(self) -> ServerCapabilities {
         ServerCapabilities {
@@ -97,14 +126,7 @@ impl ClientSupport {
                 workspace_diagnostics: true,
                 ..DiagnosticOptions::default()
             })),
-            code_action_provider: Some(CodeActionProviderCapability::Options(CodeActionOptions {
-                code_action_kinds: Some(vec![
-                    CodeActionKind::QUICKFIX,
-                    CodeActionKind::REFACTOR_REWRITE,
-                    features::FIX_ALL,
-                ]),
-                ..CodeActionOptions::default()
-            })),
+            code_action_provider: self.describe_actions(),
             execute_command_provider: Some(ExecuteCommandOptions {
                 commands: vec![features::SHOW_PAGE.to_owned()],
                 ..ExecuteCommandOptions::default()
@@ -116,10 +138,7 @@ impl ClientSupport {
             }),
             definition_provider: Some(OneOf::Left(true)),
             references_provider: Some(OneOf::Left(true)),
-            rename_provider: Some(OneOf::Right(RenameOptions {
-                prepare_provider: Some(true),
-                work_done_progress_options: WorkDoneProgressOptions::default(),
-            })),
+            rename_provider: Some(self.describe_rename()),
             document_highlight_provider: Some(OneOf::Left(true)),
             document_symbol_provider: Some(OneOf::Left(true)),
             document_link_provider: Some(DocumentLinkOptions {

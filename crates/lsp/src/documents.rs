@@ -277,6 +277,9 @@ impl LanguageServer<'_> {
     }
 
     pub(super) fn actions(&mut self, params: &CodeActionParams) -> Vec<CodeActionOrCommand> {
+        if !self.client.action_literals {
+            return Vec::new();
+        }
         let uri = &params.text_document.uri;
         let Some(folder) = self.open.get(uri.as_str()).map(|open| open.folder) else {
             return Vec::new();

@@ -22,6 +22,7 @@ mod server;
 mod setup;
 #[cfg(test)]
 mod tests;
+mod uri_spelling;
 mod uris;
 mod workspace;
 

@@ -33,6 +33,7 @@ use crate::folder::{AnalysisScope, LoadedFolder};
 use crate::plain_text::strip_markdown;
 use crate::rendering::BackgroundRenderer;
 use crate::rule_docs::RuleDocFiles;
+use crate::uri_spelling::UriSpelling;
 use crate::uris;
 
 /// What the main loop does after a message.
@@ -79,6 +80,7 @@ pub(super) struct LanguageServer<'a> {
     pub environment: ServerEnvironment<'a>,
     phase: ServerPhase,
     pub client: ClientSupport,
+    uri_spelling: UriSpelling,
     /// The settings from `initialize`, on which later ones are applied.
     pub initial_options: HintOptions,
     pub options: HintOptions,
@@ -117,6 +119,7 @@ impl<'a> LanguageServer<'a> {
             environment,
             phase: ServerPhase::Uninitialized,
             client: ClientSupport::default(),
+            uri_spelling: UriSpelling::default(),
             initial_options: HintOptions::default(),
             options: HintOptions::default(),
             settings_request: None,
@@ -144,15 +147,20 @@ impl<'a> LanguageServer<'a> {
 
     /// Takes the queued messages for the client.
     pub(crate) fn take_outgoing(&mut self) -> Vec<Message> {
-        std::mem::take(&mut self.outgoing)
+        let mut messages = std::mem::take(&mut self.outgoing);
+        for message in &mut messages {
+            self.uri_spelling.restore(message);
+        }
+        messages
     }
 
     /// Handles one message. A panic fails that request but not the server.
     pub(crate) fn handle_message(
         &mut self,
-        message: Message,
+        mut message: Message,
         is_cancelled: impl Fn(&RequestId) -> bool,
     ) -> LoopControl {
+        self.uri_spelling.normalize(&mut message);
         match message {
             Message::Request(request) => {
                 let id = request.id.clone();
@@ -325,11 +333,12 @@ impl<'a> LanguageServer<'a> {
         match request.method.as_str() {
             requests::DocumentSymbolRequest::METHOD => {
                 let params: DocumentSymbolParams = parse_params(request.params)?;
-                to_response(self.with_analysis(
-                    &params.text_document.uri,
-                    AnalysisScope::File,
-                    features::symbols,
-                ))
+                let uri = params.text_document.uri;
+                let symbols = self.with_analysis(&uri, AnalysisScope::File, features::symbols);
+                if self.client.nests_symbols {
+                    return to_response(symbols);
+                }
+                to_response(symbols.map(|symbols| features::flatten_symbols(symbols, None, &uri)))
             }
             requests::FoldingRangeRequest::METHOD => {
                 let params: FoldingRangeParams = parse_params(request.params)?;

@@ -37,7 +37,12 @@ impl<'a> TestClient<'a> {
     fn new(environment: ServerEnvironment<'a>) -> Self {
         let root = uris::from_path(environment.cwd);
         let mut editor = Self { server: LanguageServer::new(environment), asked: 0, edits: 0 };
-        editor.ask("initialize", json!({"processId": null, "rootUri": root, "capabilities": {}}));
+        let actions = json!({"codeActionLiteralSupport": {"codeActionKind": {"valueSet": []}}});
+        let capabilities = json!({"textDocument": {"codeAction": actions}});
+        editor.ask(
+            "initialize",
+            json!({"processId": null, "rootUri": root, "capabilities": capabilities}),
+        );
         editor
     }
 

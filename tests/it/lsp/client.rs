@@ -55,8 +55,14 @@ impl Client {
         client
     }
 
-    /// Performs the `initialize` handshake with a folder, client capabilities and settings.
+    /// Performs the `initialize` handshake with a folder, client capabilities and settings. Like
+    /// every current editor, the client also supports code actions and nested symbols.
     pub fn initialize(&mut self, cwd: &Path, capabilities: &Value, settings: &Value) {
+        let mut capabilities = capabilities.clone();
+        let features = &mut capabilities["textDocument"];
+        features["codeAction"]["codeActionLiteralSupport"] =
+            json!({"codeActionKind": {"valueSet": ["quickfix", "refactor", "source"]}});
+        features["documentSymbol"]["hierarchicalDocumentSymbolSupport"] = json!(true);
         let answer = self.call(
             "initialize",
             &json!({

@@ -37,7 +37,7 @@ pub use lenses::lenses;
 pub(crate) use links::{links, page};
 pub(crate) use navigation::{definitions, highlights, references};
 pub(crate) use options::{HintOptions, SECTION};
-pub(crate) use outline::selections;
+pub(crate) use outline::{flatten_symbols, selections};
 pub use outline::{folds, symbols};
 pub use positions::{PositionConverter, PositionEncoding};
 pub use rename::renamable;

@@ -6,7 +6,8 @@ use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::Span;
 use cpcap_base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 use lsp_types::{
-    DocumentSymbol, FoldingRange, FoldingRangeKind, Position, SelectionRange, SymbolKind,
+    DocumentSymbol, FoldingRange, FoldingRangeKind, Location, Position, SelectionRange,
+    SymbolInformation, SymbolKind, Uri,
 };
 
 use super::positions::touches_cursor;
@@ -42,6 +43,30 @@ pub fn symbols(analysis: &DocumentAnalysis<'_>) -> Vec<DocumentSymbol> {
             )
         })
         .collect()
+}
+
+/// Lists each symbol before its children, for a client that cannot nest them.
+pub(crate) fn flatten_symbols(
+    symbols: Vec<DocumentSymbol>,
+    container: Option<&str>,
+    uri: &Uri,
+) -> Vec<SymbolInformation> {
+    let mut flat = Vec::new();
+    for symbol in symbols {
+        let children =
+            flatten_symbols(symbol.children.unwrap_or_default(), Some(&symbol.name), uri);
+        #[allow(deprecated, reason = "the type has this field still")]
+        flat.push(SymbolInformation {
+            name: symbol.name,
+            kind: symbol.kind,
+            tags: None,
+            deprecated: None,
+            location: Location::new(uri.clone(), symbol.range),
+            container_name: container.map(str::to_owned),
+        });
+        flat.extend(children);
+    }
+    flat
 }
 
 /// The named children of a map or list, up to `depth` levels deep.
