@@ -361,6 +361,44 @@ fn a_bare_zsh_completes_in_the_home_directory() {
     assert_eq!(out, "match HOME/profile.yaml -m arm-medium --with=~/profile.yaml\n");
 }
 
+/// Tab closes the quote after the only candidate.
+#[test]
+#[ignore = "requires zsh"]
+fn zsh_completes_after_an_open_quote() {
+    let script = r#"
+        zmodload zsh/zpty
+        wait_for() { repeat 600; do while zpty -rt shell line; do :; done; [[ -s $1 ]] && return; sleep 0.1; done; exit 3 }
+        mkdir empty; cd empty
+        zpty -b shell zsh -fi
+        zpty -w shell 'bindkey -e; source <(cpcap completions zsh); zle-line-init() { echo yes >ready }; zle -N zle-line-init'
+        wait_for ready
+        zpty -w shell $'cpcap match $HOME/profile.yaml -m \'arm\t -m "met\t \x01\edecho >out'
+        wait_for out
+        print -r -- ${$(<out)/$HOME/HOME}"#;
+    let out = in_shell("zsh", &["-f", "-c", script], "unused");
+    assert_eq!(out, "match HOME/profile.yaml -m arm-medium -m metal-medium\n");
+}
+
+#[test]
+#[ignore = "requires fish"]
+fn fish_completes_after_an_open_quote() {
+    let line = r#"mkdir empty; cd empty; complete -C 'cpcap match $HOME/profile.yaml -m "arm';
+        complete -C "cpcap match ../profile.yaml -m 'met""#;
+    let out = in_shell("fish", &["-c", line], ".config/fish/completions/cpcap.fish");
+    assert_eq!(out.split_whitespace().collect::<Vec<_>>(), ["arm-medium", "metal-medium"]);
+}
+
+#[test]
+fn reads_a_profile_that_a_variable_names() {
+    let dir = Dir::with(&[("elsewhere/profile.txt", PROFILE)]);
+    let env = [("PLACE", "elsewhere")];
+    for path in ["$PLACE/profile.txt", "${PLACE}/profile.txt", "\"$PLACE\"/profile.txt"] {
+        assert_eq!(complete(&dir, &["match", "-p", path, "-m", "arm"], &env), ["arm-medium"]);
+    }
+    let unset = complete(&dir, &["match", "-p", "$OTHER/profile.txt", "-m", "arm"], &env);
+    assert_eq!(unset, [""; 0]);
+}
+
 #[test]
 fn bash_completes_in_the_home_directory() {
     let line = "source ./cpcap.bash; mkdir empty; cd empty; COMP_TYPE=9; \

@@ -55,11 +55,11 @@ impl CommandLine {
                 if let Some((_, value)) = value.filter(|(index, _)| *index != cursor) {
                     line.options.push((
                         option.get_long().unwrap_or_default().to_owned(),
-                        expand_home(value, io),
+                        expand_word(value, io),
                     ));
                 }
             } else if index != cursor && !word.starts_with('-') {
-                line.positionals.push(expand_home(word, io));
+                line.positionals.push(expand_word(word, io));
             }
         }
         line
@@ -100,12 +100,24 @@ impl CommandLine {
     }
 }
 
-/// Shells expand `~/` only when they run the command.
-fn expand_home(word: String, io: &Io<'_>) -> String {
-    match word.strip_prefix("~/").zip((io.env)("HOME")) {
-        Some((path, home)) => format!("{home}/{path}"),
-        None => word,
+/// Shells expand `~/`, `$NAME` and `${NAME}` only when they run the command.
+fn expand_word(word: String, io: &Io<'_>) -> String {
+    if io.cwd.join(&word).exists() {
+        return word;
     }
+    let word = word.strip_prefix("~/").map_or_else(|| word.clone(), |path| format!("$HOME/{path}"));
+    let mut parts = word.split('$');
+    let mut expanded = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let end = part.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(part.len());
+        let braced = part.strip_prefix('{').and_then(|rest| rest.split_once('}'));
+        let (name, rest) = braced.unwrap_or_else(|| part.split_at(end));
+        match (io.env)(name) {
+            Some(value) => expanded.extend([value.as_str(), rest]),
+            None => expanded.extend(["$", part]),
+        }
+    }
+    expanded
 }
 
 /// If `word` is an option that takes a value, returns it with the value that is attached to it.

@@ -100,7 +100,7 @@ pub(in crate::cli) fn handle_completion_request(
 
 fn complete_for_shell(
     name: &str,
-    words: Vec<OsString>,
+    mut words: Vec<OsString>,
     cli: Command,
     io: &mut Io<'_>,
 ) -> CliResult {
@@ -120,6 +120,12 @@ fn complete_for_shell(
         request.complete(&mut command, io)?.into_bytes()
     } else {
         let mut command = candidates::attach_candidates(cli, &words, cursor, io);
+        // These shells pass the word as it is typed, but match candidates without its quotes.
+        if matches!(name, "zsh" | "fish")
+            && let Some(word) = words.get_mut(cursor)
+        {
+            *word = quoting::remove_quotes(&word.to_string_lossy()).0.into();
+        }
         let mut reply = Vec::new();
         shell.write_complete(&mut command, words, Some(&io.cwd), &mut reply)?;
         // Zsh, fish and Elvish quote candidates themselves.
