@@ -36,6 +36,14 @@ enum Topic {
     PartlyChecked,
 }
 
+/// A finding that shows what happens to its object.
+#[derive(Clone, Copy)]
+struct Decisive<'f> {
+    finding: &'f Finding,
+    /// The finding that it is folded under, or else itself.
+    cause: &'f Finding,
+}
+
 /// Whether the summary fully describes a finding, so that it needs no excerpt.
 pub(super) fn replaces_excerpt(finding: &Finding, implications: &Implications) -> bool {
     matches!(implications.of(finding), Implication::Unchecked(Some(_)))
@@ -49,7 +57,9 @@ pub(super) fn build(
     sources: &Sources,
 ) -> Document {
     let accepted = implications.list_accepted(all);
-    let topics = findings.iter().flat_map(|folded| list_decisive(folded)).filter_map(|finding| {
+    let decisive = findings.iter().flat_map(|folded| list_decisive(folded, implications));
+    let topics = decisive.filter_map(|decisive| {
+        let finding = decisive.finding;
         let is_accepted = accepted.contains(&*finding.subject);
         let topic = match implications.of(finding) {
             Implication::Rejected => Topic::Rejected,
@@ -65,7 +75,7 @@ pub(super) fn build(
             Implication::Unchecked(Some(MissingInput::Variables)) => Topic::Placeholder,
             Implication::Unchecked(None) => Topic::PartlyChecked,
         };
-        Some((topic, finding))
+        Some((topic, decisive))
     });
     let mut topics = group_by_key(topics);
     topics.stable_sort_by_key(|(topic, _)| *topic);
@@ -74,21 +84,40 @@ pub(super) fn build(
     for (topic, findings) in topics {
         let lines =
             if topic == Topic::Rejected { split_by_reason(findings) } else { vec![findings] };
-        for findings in lines {
-            let text = describe(topic, &findings, has_accepted, implications, sources);
+        for line in lines {
+            let findings = Vec::from_iter(line.iter().map(|decisive| decisive.finding));
+            let text = describe(
+                topic,
+                &findings,
+                &count_rules(&line),
+                has_accepted,
+                implications,
+                sources,
+            );
             document.hanging_paragraph(0, vec![mark(topic, &findings)], StyledText::prose(&text));
         }
     }
     document
 }
 
-/// Returns the cause, unless only its consequences show what happens to the objects.
-fn list_decisive<'f>(folded: &FoldedFinding<'f>) -> Vec<&'f Finding> {
+/// Returns the cause, unless only its consequences show what happens to the objects. A rejection
+/// always counts, unless its own document cannot be sent.
+fn list_decisive<'f>(folded: &FoldedFinding<'f>, implications: &Implications) -> Vec<Decisive<'f>> {
     let severity = folded.severity();
-    if folded.cause.severity == severity {
-        return vec![folded.cause];
+    let cause = folded.cause;
+    let is_cause_decisive = cause.severity == severity;
+    let is_invalid = implications.of(cause) == Implication::InvalidInput;
+    let locate = |finding: &Finding| (finding.place.file, finding.subject.document);
+    let mut findings = folded.consequences.clone();
+    findings.retain(|finding| {
+        !is_cause_decisive && finding.severity == severity
+            || implications.of(finding) == Implication::Rejected
+                && !(is_invalid && locate(finding) == locate(cause))
+    });
+    if is_cause_decisive {
+        findings.insert(0, cause);
     }
-    folded.consequences.iter().copied().filter(|finding| finding.severity == severity).collect()
+    findings.into_iter().map(|finding| Decisive { finding, cause }).collect()
 }
 
 fn mark(topic: Topic, findings: &[&Finding]) -> StyledText {
@@ -107,11 +136,11 @@ fn mark(topic: Topic, findings: &[&Finding]) -> StyledText {
 fn describe(
     topic: Topic,
     findings: &[&Finding],
+    rules: &str,
     has_accepted: bool,
     implications: &Implications,
     sources: &Sources,
 ) -> String {
-    let rules = count_rules(findings);
     let files = || name_files(findings, sources);
     let objects = || {
         if findings.iter().all(|finding| finding.subject.kind.is_none()) {
@@ -172,10 +201,11 @@ fn describe(
 }
 
 /// Gives the objects that are rejected by the same rules a line of their own.
-fn split_by_reason(findings: Vec<&Finding>) -> Vec<Vec<&Finding>> {
-    let objects = group_by_key(findings.iter().map(|&finding| (finding.subject_id(), finding)));
+fn split_by_reason(findings: Vec<Decisive<'_>>) -> Vec<Vec<Decisive<'_>>> {
+    let objects =
+        group_by_key(findings.iter().map(|&decisive| (decisive.finding.subject_id(), decisive)));
     let reasons = group_by_key(objects.into_iter().map(|(_, findings)| {
-        let mut rules = Vec::from_iter(findings.iter().map(|finding| finding.rule));
+        let mut rules = Vec::from_iter(findings.iter().map(|decisive| decisive.cause.rule));
         rules.stable_sort_by_key(|rule| *rule);
         rules.dedup();
         (rules, findings)
@@ -187,12 +217,11 @@ fn split_by_reason(findings: Vec<&Finding>) -> Vec<Vec<&Finding>> {
 }
 
 /// `a/b (4), c/d, e/f and 2 more rules`, the most frequent first. A consequence counts as its cause.
-fn count_rules(findings: &[&Finding]) -> String {
+fn count_rules(findings: &[Decisive<'_>]) -> String {
     let mut seen = HashSet::new();
-    let causes = findings.iter().filter_map(|finding| match &finding.cause {
-        Some(cause) => seen.insert(cause.key()).then_some((cause.rule, ())),
-        None => Some((finding.rule, ())),
-    });
+    let causes = findings.iter().map(|decisive| decisive.cause);
+    let causes = causes.filter(|cause| seen.insert((cause.key(), cause.subject_id())));
+    let causes = causes.map(|cause| (cause.rule, ()));
     let mut rules = group_by_key(causes);
     rules.stable_sort_by_key(|(_, findings)| Reverse(findings.len()));
     let names = rules.iter().take(MAX_LISTED).map(|(rule, findings)| match findings.len() {

@@ -37,6 +37,10 @@ impl Basis {
     pub(super) fn is_guess(self) -> bool {
         matches!(self, Self::MissingValue | Self::AbsentField | Self::MisspelledDefinition)
     }
+
+    pub(super) fn is_spelling(self) -> bool {
+        matches!(self, Self::MisspelledReference(_) | Self::MisspelledDefinition)
+    }
 }
 
 impl Proposal {

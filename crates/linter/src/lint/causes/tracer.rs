@@ -357,24 +357,56 @@ impl<'a, 'o> Tracer<'a, 'o> {
     }
 
     fn accept(&mut self, proposal: Proposal, removed: &[usize]) {
+        let is_informative = removed.len() > 1 || proposal.basis == Basis::MisspelledDefinition;
+        if proposal.basis.is_spelling() {
+            for group in self.group_by_mistake(&proposal, removed) {
+                let cause = self.choose_cause(&proposal, &group);
+                self.record_cause(cause, &group, &proposal);
+                if is_informative {
+                    self.point_at_other_spelling(cause, &proposal);
+                }
+            }
+        } else {
+            self.record_cause(proposal.finding, removed, &proposal);
+        }
+        self.repairs.push(proposal.repair);
+    }
+
+    /// If the object with the other spelling has no finding, each reference may as well be the
+    /// misspelled one. Correcting one of them leaves the others, so none is their cause.
+    fn group_by_mistake(&self, proposal: &Proposal, removed: &[usize]) -> Vec<Vec<usize>> {
         let site = proposal.site();
-        let is_spelling =
-            matches!(proposal.basis, Basis::MisspelledReference(_) | Basis::MisspelledDefinition);
-        let cause =
-            if is_spelling { self.choose_cause(&proposal, removed) } else { proposal.finding };
+        let best = &self.findings[self.choose_cause(proposal, removed)];
+        let is_edited = self.objects.find(best).is_none_or(|item| {
+            item.file == site.file && item.document.tree.span(item.object.node).contains(site.span)
+        });
+        if is_edited || self.is_same_line(best.place, site) {
+            return vec![removed.to_vec()];
+        }
+        let objects = removed.iter().map(|&index| (self.findings[index].subject_id(), index));
+        let mut groups = Vec::new();
+        for (_, mut group) in group_by_key(objects) {
+            let first = &self.findings[self.choose_cause(proposal, &group)];
+            let references = group.extract_if(.., |index| {
+                let finding = &self.findings[*index];
+                finding.rule == first.rule && finding.place != first.place
+            });
+            groups.extend(references.map(|index| vec![index]));
+            groups.push(group);
+        }
+        groups
+    }
+
+    fn record_cause(&mut self, cause: usize, removed: &[usize], proposal: &Proposal) {
         for index in removed.iter().filter(|index| **index != cause) {
             self.link(*index, cause);
         }
         self.states[cause] = State::Repaired;
         self.findings[cause].cause = None;
-        let is_at_site = self.is_same_line(self.findings[cause].place, site);
-        let is_informative = removed.len() > 1 || proposal.basis == Basis::MisspelledDefinition;
-        if is_spelling && is_informative {
-            self.point_at_other_spelling(cause, &proposal, is_at_site);
-        }
         // `check` repeats the repair, and must not undo a change that the finding does not mark.
-        self.findings[cause].repair = (is_at_site || !is_spelling).then(|| proposal.repair.clone());
-        self.repairs.push(proposal.repair);
+        let is_marked = !proposal.basis.is_spelling()
+            || self.is_same_line(self.findings[cause].place, proposal.site());
+        self.findings[cause].repair = is_marked.then(|| proposal.repair.clone());
     }
 
     /// What a repair leaves is a mistake of its own, whatever the rule pairs say: a zone that is
@@ -397,7 +429,8 @@ impl<'a, 'o> Tracer<'a, 'o> {
     }
 
     /// Shows both spellings of a name, unless the finding already suggests the repair.
-    fn point_at_other_spelling(&mut self, cause: usize, proposal: &Proposal, is_at_site: bool) {
+    fn point_at_other_spelling(&mut self, cause: usize, proposal: &Proposal) {
+        let is_at_site = self.is_same_line(self.findings[cause].place, proposal.site());
         let correct = match proposal.basis {
             Basis::MisspelledReference(place) => place,
             _ => self.findings[proposal.finding].place,
