@@ -63,6 +63,11 @@ impl<'a> Simulation<'a> {
         self.before.export(id)
     }
 
+    /// The findings of an object as it was stored before the change.
+    pub fn revalidate_stored(&self, id: usize) -> Vec<Finding> {
+        self.before.revalidate(&[id]).concat()
+    }
+
     /// The given objects as they were stored before the change.
     pub fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
         let load = |request: &ApplyRequest<'a>| {

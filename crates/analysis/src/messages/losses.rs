@@ -32,6 +32,7 @@ pub fn describe_loss(loss: &Loss, machine_types: &str) -> String {
             format!("no version from {version} on is left for {users}{}", after(date))
         }
         LossKind::Pair => format!("{version} no longer boots on {users}"),
+        LossKind::Admitted => format!("{version} is now admitted, but does not boot on {users}"),
         LossKind::Default { .. } => {
             format!("the default version {version} does not boot on {users}")
         }
@@ -56,7 +57,7 @@ pub fn explain_loss(loss: &Loss) -> Option<String> {
         LossKind::LastImage(_) | LossKind::LastVersion(_) | LossKind::NewestVersion(_) => {
             Some(format!("{version} is no longer offered then, and no later version runs there"))
         }
-        LossKind::Pair | LossKind::Default { .. } => {
+        LossKind::Pair | LossKind::Default { .. } | LossKind::Admitted => {
             loss.failure.as_ref().map(|failure| describe_conflict(&failure.conflict))
         }
         LossKind::Release { predecessor, .. } => {
@@ -73,7 +74,7 @@ pub fn suggest_remedy(loss: &Loss) -> &'static str {
         LossKind::LastImage(_) | LossKind::LastVersion(_) | LossKind::NewestVersion(_) => {
             "release a version that runs there, or retire the machine type with `cpcap retire machine-type`"
         }
-        LossKind::Pair | LossKind::Default { .. } => {
+        LossKind::Pair | LossKind::Default { .. } | LossKind::Admitted => {
             "check the provider image, and the capabilities of the machine type"
         }
         LossKind::Release { variant: Some(_), .. } => {

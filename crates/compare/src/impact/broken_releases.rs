@@ -74,7 +74,8 @@ fn check_architecture<'a>(
     Some(build_risk(RiskKind::WrongArchitecture, new, version, effect, reason))
 }
 
-/// A machine type that only stays behind on an earlier version is not harmed.
+/// A machine type that only stays behind on an earlier version is not harmed, and no Shoot runs a pair
+/// that was not admitted.
 fn check_loss<'a>(
     profile: &ProfileRevision<'a>,
     forecaster: &Forecaster<'_, 'a>,
@@ -84,7 +85,7 @@ fn check_loss<'a>(
     let name = loss.failure.as_ref().map_or(&loss.version, |failure| &failure.version);
     let version = *profile.versions.keys().find(|key| key.0 == loss.image && key.1 == name)?;
     if !is_released(profile, version)
-        || loss.kind == (LossKind::Default { is_new_machine_type: true })
+        || matches!(loss.kind, LossKind::Default { is_new_machine_type: true } | LossKind::Admitted)
     {
         return None;
     }

@@ -26,6 +26,8 @@ pub enum FlavorEffect {
 pub enum FlavorMove {
     /// The machine types lose the version in these regions, or else everywhere. A loss sorts first.
     Lost(Vec<String>),
+    /// Gardener begins to admit the version for them, although it does not boot for this reason.
+    Unbootable(String),
     /// The names of both flavors. In the legacy format, they are architectures.
     Flavor(Revisions<String>),
     /// The machine types get a flavor that was not meant for them.
@@ -40,6 +42,14 @@ impl FlavorEffect {
     pub fn networking(&self) -> Option<bool> {
         match self {
             Self::Moved(FlavorMove::Networking(is_enabled)) => Some(*is_enabled),
+            _ => None,
+        }
+    }
+
+    /// Why a pair that Gardener begins to admit does not boot.
+    pub fn boot_failure(&self) -> Option<&str> {
+        match self {
+            Self::Moved(FlavorMove::Unbootable(reason)) => Some(reason),
             _ => None,
         }
     }
@@ -61,6 +71,9 @@ impl FlavorMove {
             }
             Self::Lost(regions) => {
                 format!("can no longer run {versions}{}", describe_regions(regions))
+            }
+            Self::Unbootable(_) => {
+                format!("now get{suffix} an image that does not boot in {versions}")
             }
             Self::Gained(name) => format!("now get{suffix} the flavor {name} in {versions}"),
             Self::Networking(is_enabled) => {

@@ -34,6 +34,7 @@ mod schedule;
 mod selections;
 mod shared;
 mod shoots;
+mod unbootable_gains;
 mod unknown_users;
 mod updates;
 mod upgrade_paths;
@@ -480,6 +481,7 @@ pub(crate) fn profile_changes<'a>(
     changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
     changes.extend_from_slice(&images.upgrade_paths);
     selections::add_flavor_effects(comparison, &mut changes);
+    unbootable_gains::mark_unbootable_gains(comparison, &mut changes);
     repairs::mark_repairs(comparison, trust, &mut changes);
     let versions = new_versions::compare_new_versions(comparison, &mut changes);
     unknown_users::mark_retired_entries(old, &mut changes);

@@ -7,6 +7,7 @@
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
+use cpcap_base::grouping::group_by_key;
 use cpcap_base::model::lifecycle::Classification;
 use cpcap_base::revisions::Revisions;
 use cpcap_gardener::flavor_map::shared_images::{MappedVersion, find_newly_shared_images};
@@ -21,6 +22,7 @@ use super::losses::retain_losing_types;
 use super::lost_properties::list_lost_properties;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
 use super::reused_images::find_reused_image;
+use super::unbootable_gains::explain_boot_failure;
 use super::{FlavorEffect, Impact, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
 
 /// A version, and the revision that it is taken from.
@@ -211,22 +213,33 @@ fn compare_flavors<'a>(
         let Some(first) = machines.first() else {
             continue;
         };
-        let mut impact = match transition.to {
-            None => ReleaseImpact {
-                reason: new.explain_incompatibility(machines.iter().copied(), name),
-                ..ReleaseImpact::for_missing_flavor(name, first, new)
-            },
-            Some(to) => {
-                let omitted = match transition.cause {
-                    TransitionCause::OmittedCapability(_, capability) => Some(capability),
-                    _ => None,
-                };
-                let kind = ReleaseEffectKind::MovedFlavor { from: transition.from, to, omitted };
-                ReleaseImpact::new(kind, name, new)
-            }
+        let baseline = *predecessor.version.version();
+        let Some(to) = transition.to else {
+            let mut impact = ReleaseImpact::for_missing_flavor(name, first, new);
+            impact.reason = new.explain_incompatibility(machines.iter().copied(), name);
+            impact.machine_types.extend(machines);
+            impacts.push(impact.compared_with(baseline));
+            continue;
         };
-        impact.machine_types.extend(machines);
-        impacts.push(impact.compared_with(*predecessor.version.version()));
+        let omitted = match transition.cause {
+            TransitionCause::OmittedCapability(_, capability) => Some(capability),
+            _ => None,
+        };
+        let map = comparison.maps.for_new(new);
+        let answers = machines
+            .iter()
+            .map(|&machine| (explain_boot_failure(map, new, machine, name), machine));
+        for (reason, machines) in group_by_key(answers) {
+            let kind = ReleaseEffectKind::MovedFlavor {
+                boots: reason.is_none(),
+                from: transition.from.clone(),
+                to: to.clone(),
+                omitted: omitted.clone(),
+            };
+            let mut impact = ReleaseImpact { reason, ..ReleaseImpact::new(kind, name, new) };
+            impact.machine_types.extend(machines);
+            impacts.push(impact.compared_with(baseline));
+        }
     }
     impacts
 }

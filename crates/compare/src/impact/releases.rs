@@ -54,6 +54,8 @@ pub enum ReleaseEffectKind {
     OtherFlavor(String),
     /// Machine types get another flavor than in the preceding version.
     MovedFlavor {
+        /// Whether its image boots on them, as far as that is known.
+        boots: bool,
         /// `None` if they cannot run that version.
         from: Option<String>,
         to: String,
@@ -184,6 +186,9 @@ impl ReleaseEffect {
             }
             ReleaseEffectKind::ReusedImage(other) => {
                 format!("{version} reuses a provider image of {other}")
+            }
+            ReleaseEffectKind::MovedFlavor { boots: false, .. } => {
+                format!("{version} does not boot on {users}")
             }
             ReleaseEffectKind::MovedFlavor { from: Some(from), to, .. } => {
                 format!("{version} gives {users} the flavor {to} instead of {from}")

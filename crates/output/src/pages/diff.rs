@@ -279,7 +279,7 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
 fn entry_body(entry: &ReportEntry) -> Markup {
     html! {
         b.kind { (entry.marker.symbol()) } " " (render_message(&entry.text))
-        @if !entry.location.is_empty() { " " span.place { "(" (escape_line(&entry.location)) ")" } }
+        @if let Some(location) = &entry.location { " " span.place { "(" (escape_line(&location.to_string())) ")" } }
         @for detail in &entry.details { div.impact-detail { (render_message(&detail.line())) } }
         @if !entry.diff.is_empty() {
             pre.value-diff {
@@ -298,7 +298,8 @@ fn entry_body(entry: &ReportEntry) -> Markup {
             (collapsed_list(&format!("All {} affected Shoots", shoots.len()), &shoots))
         }
         @if !entry.other_locations.is_empty() {
-            (collapsed_list(&pluralize(entry.other_locations.len(), "other location"), &entry.other_locations))
+            @let locations: Vec<_> = entry.other_locations.iter().map(ToString::to_string).collect();
+            (collapsed_list(&pluralize(locations.len(), "other location"), &locations))
         }
     }
 }

@@ -32,7 +32,7 @@ pub enum LossOwner<'a> {
     Change,
     /// `change/unbootable-pair`.
     PairRule,
-    /// A lint rule about the new machine type.
+    /// A lint rule about the machine type.
     MachineRule,
     /// A risk to a running Shoot, or the entry of another comparison.
     Impact,
@@ -51,7 +51,9 @@ impl<'a> ChangedObject<'a> {
                 (_, Some(failure)) if !failure.is_declared || !lost.projects.is_empty() => {
                     LossOwner::PairRule
                 }
-                (LossKind::Default { is_new_machine_type: true }, _) => LossOwner::MachineRule,
+                (LossKind::Default { is_new_machine_type: true } | LossKind::Admitted, _) => {
+                    LossOwner::MachineRule
+                }
                 (LossKind::Release { variant, .. }, _) => {
                     let machine_types = self.list_unnamed_machine_types(lost);
                     if machine_types.is_empty() || variant.is_none() && self.has_pool_risk(lost) {

@@ -15,6 +15,7 @@ use cpcap_base::finding::{ErrorType, Finding, Origin, Severity};
 use cpcap_base::revisions::Revisions;
 use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::Sources;
+use cpcap_linter::base_findings::{ManifestState, find_in_base};
 use cpcap_linter::lint;
 use cpcap_linter::rules::{self, RuleRole};
 use cpcap_linter::suppress::anchor_findings;
@@ -80,6 +81,7 @@ pub(crate) fn predict_apply<'a>(
         ComparisonExtent::Change => simulate_over_base(store, changes, exports, is_incomplete),
     };
     let decisions = list_decisions(&simulation, changes);
+    drop_known_withdrawals(&mut simulation, [new, context, old], extent);
     let mut findings =
         collect_findings(&mut simulation, Revisions { old, new }, context, sources, settings);
     let mut existing = std::mem::take(&mut simulation.existing);
@@ -117,6 +119,36 @@ pub(crate) fn predict_apply<'a>(
             stored: simulation.stored(&shoots),
             merged: simulation.merged(&shoots),
         },
+    }
+}
+
+/// A withdrawn version is a state of the profile, which every request would report again. `check` has
+/// it from the linter, and the other commands only if the stored profile lacks it.
+fn drop_known_withdrawals<'a>(
+    simulation: &mut Simulation<'a>,
+    landscapes: [&'a Landscape<'a>; 3],
+    extent: ComparisonExtent,
+) {
+    let files = || landscapes.into_iter().flat_map(|side| side.files().iter().copied());
+    let is_withdrawal =
+        |finding: &mut Finding| rules::role(finding.rule) == Some(RuleRole::Withdrawal);
+    for index in 0..simulation.objects.len() {
+        let object = &mut simulation.objects[index];
+        let id = object.request.id;
+        let mut withdrawals: Vec<_> = object.findings.extract_if(.., is_withdrawal).collect();
+        if withdrawals.is_empty() || extent == ComparisonExtent::Change {
+            continue;
+        }
+        let mut stored = simulation.revalidate_stored(id);
+        anchor_findings(&mut stored, files());
+        anchor_findings(&mut withdrawals, files());
+        let positions = find_in_base(
+            &Vec::from_iter(&withdrawals),
+            &Vec::from_iter(&stored),
+            ManifestState::PossiblyEdited,
+        );
+        let added = withdrawals.into_iter().zip(positions).filter(|(_, known)| known.is_none());
+        simulation.objects[index].findings.extend(added.map(|(finding, _)| finding));
     }
 }
 

@@ -57,7 +57,9 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         let default = self.find_unbootable_default(image);
         let releases =
             image.releases.iter().filter_map(|release| self.find_missed_release(release));
-        for loss in default.into_iter().chain(releases) {
+        let admitted =
+            image.edited_versions().filter_map(|version| self.find_unbootable_admission(version));
+        for loss in default.into_iter().chain(releases).chain(admitted) {
             // Each version is reported once.
             let is_reported = losses
                 .iter()
@@ -215,6 +217,16 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         }
         loss.failure = self.find_failure(Side::New, version);
         Some(loss)
+    }
+
+    fn find_unbootable_admission(&self, version: &VersionHistory<'t>) -> Option<Loss> {
+        let old = self.comparison.maps.old;
+        if !version.is_current.new || old.is_admitted(self.entries.old, version.indices.old?) {
+            return None;
+        }
+        let failure = self.find_failure(Side::New, version)?;
+        let loss = self.build_loss(LossKind::Admitted, version, &self.regions)?;
+        Some(Loss { failure: Some(failure), ..loss })
     }
 
     /// Returns the loss that the earliest withdrawal causes, for its newest version.

@@ -49,6 +49,8 @@ pub enum LossKind {
     Pair,
     /// The version becomes the default, and does not boot.
     Default { is_new_machine_type: bool },
+    /// The version stays, and Gardener begins to admit it although it does not boot.
+    Admitted,
     /// No version of a new release runs, although its predecessor does.
     Release {
         predecessor: String,

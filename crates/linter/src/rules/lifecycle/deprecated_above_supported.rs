@@ -88,8 +88,13 @@ fn report(
         owner.version(*to.version)
     ))
     .append(format!(", {reason}"));
-    let mut report =
-        FindingBuilder::new(to.version.span, path, message).value(*to.version).help(format!(
+    // The rule knows no Shoots, so the first line of a report must not announce an update.
+    let summary =
+        format!("the deprecated {} is the update target of {names}", owner.version(*to.version));
+    let mut report = FindingBuilder::new(to.version.span, path, message)
+        .summary(summary)
+        .value(*to.version)
+        .help(format!(
             "add a newer supported {addition}. If no Shoot runs the deprecated version, you can \
              also expire it"
         ));

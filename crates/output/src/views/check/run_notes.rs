@@ -11,7 +11,7 @@ use cpcap_compare::verdict::Category;
 use cpcap_compare::verdict::GapSubject;
 
 use super::CheckReport;
-use crate::views::diff::{ReportEntry, ReportFinding, shorten_path};
+use crate::views::diff::{DetailLabel, EntryLocation, ReportEntry, ReportFinding, shorten_path};
 
 impl CheckReport {
     /// Points out that the change modifies `file`, which configures the check itself.
@@ -45,7 +45,7 @@ impl CheckReport {
                 help: Some(format!("also run the check with `--landscape {name}`")),
                 ..create_finding("check/other-landscape", place, message)
             };
-            self.add_run_finding(Category::Gap, finding, String::new());
+            self.add_run_finding(Category::Gap, finding, None);
             self.summary
                 .record_gap(CoverageGap::OtherLandscape, GapSubject::Landscape(name.clone()));
         }
@@ -60,7 +60,7 @@ impl CheckReport {
         let place = Place { file, span: problem.span };
         let message = format!("{}: {}", problem.field, problem.message);
         let finding = create_finding("check/ineffective-setting", place, message);
-        self.add_run_finding(Category::Warning, finding, sources.place_of(place));
+        self.add_run_finding(Category::Warning, finding, Some(EntryLocation::new(place, sources)));
     }
 
     pub fn add_catalog_problem(&mut self, problem: CatalogProblem, sources: &mut Sources) {
@@ -70,7 +70,7 @@ impl CheckReport {
         let file = sources.add(Source::new(&problem.file, text));
         let place = Place { file, span: Span { start: offset, end: offset } };
         let finding = create_finding("check/ineffective-setting", place, problem.message);
-        let location = format!("{}:{}", problem.file, problem.line);
+        let location = Some(EntryLocation::for_line(&problem.file, offset + 1));
         self.add_run_finding(Category::Warning, finding, location);
     }
 
@@ -78,10 +78,10 @@ impl CheckReport {
     /// the file of `place`.
     pub fn abort(&mut self, error: &str, place: Place, is_source: bool, sources: &Sources) {
         let mut cause = "cpcap could not run".to_owned();
-        let mut location = String::new();
+        let mut location = None;
         if is_source {
             cause = format!("{} cannot be rendered", shorten_path(sources.get(place.file).name()));
-            location = sources.place_of(place);
+            location = Some(EntryLocation::new(place, sources));
         }
         self.abort_line = Some(format!("Failed: {cause}, so nothing was checked"));
         self.summary.record_abort();
@@ -89,11 +89,16 @@ impl CheckReport {
         self.add_run_finding(Category::Error, finding, location);
     }
 
-    fn add_run_finding(&mut self, category: Category, finding: Finding, location: String) {
+    fn add_run_finding(
+        &mut self,
+        category: Category,
+        finding: Finding,
+        location: Option<EntryLocation>,
+    ) {
         let mut entry =
             ReportEntry { location, ..ReportEntry::new(category, "", &finding.message) };
-        entry.add_detail("help", finding.help.clone());
-        entry.add_detail("rule", Some(finding.rule.to_owned()));
+        entry.add_detail(DetailLabel::Help, finding.help.clone());
+        entry.add_detail(DetailLabel::Rule, Some(finding.rule.to_owned()));
         self.entries.push(entry);
         self.findings.push(ReportFinding::new(category, category == Category::Error, finding));
     }

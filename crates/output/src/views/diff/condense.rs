@@ -6,9 +6,8 @@ use cpcap_analysis::messages::pluralize;
 use cpcap_base::grouping::group_by_key;
 use cpcap_compare::verdict::{Category, EditKey, Timeline};
 
-use super::entry::AFFECTS;
 use super::siblings::{MAX_UNGROUPED, collect_distinct};
-use super::{EntryMarker, ReportEntry};
+use super::{DetailLabel, EntryLocation, EntryMarker, ReportEntry};
 
 pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -> Vec<ReportEntry> {
     let mut entries = fold_mistakes(fold_repeated_errors(condense_existing(entries)));
@@ -20,7 +19,7 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
             version.is_some_and(|version| timeline.updates_from(version.of, &version.name))
         };
         if entry.edits.iter().any(is_scheduled) {
-            entry.details.retain(|detail| detail.label != AFFECTS);
+            entry.details.retain(|detail| detail.label != Some(DetailLabel::Affects));
         }
     }
     entries
@@ -29,13 +28,12 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
 /// Lists an error once if several sections of a profile have its value, such as a renamed capability.
 fn fold_repeated_errors(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
-        let is_profile = entry.subject.as_ref().is_some_and(|subject| !subject.is_shoot());
-        let error = if is_profile && entry.section == Category::Error {
+        let error = if entry.is_about_profile() && entry.section == Category::Error {
             entry.edits.first().and_then(EditKey::rejected_value)
         } else {
             None
         };
-        ((entry.object.clone(), error.ok_or(index)), entry)
+        ((entry.owners.clone(), error.ok_or(index)), entry)
     });
     group_by_key(keyed)
         .into_iter()
@@ -54,9 +52,8 @@ fn fold_repeated_errors(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
 /// Lists a mistake once if its message differs between profiles, as when it names their machine types.
 fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
-        let is_profile = entry.subject.as_ref().is_some_and(|subject| !subject.is_shoot());
         let mistake = match &entry.edits[..] {
-            [key] if is_profile => key.mistake(),
+            [key] if entry.is_about_profile() => key.mistake(),
             _ => None,
         };
         // The findings of one object are about different things.
@@ -65,8 +62,8 @@ fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     group_by_key(keyed)
         .into_iter()
         .flat_map(|(_, mut entries)| {
-            let first = entries[0].object.clone();
-            let others = entries.extract_if(.., |entry| entry.object != first).collect();
+            let first = entries[0].owners.clone();
+            let others = entries.extract_if(.., |entry| entry.owners != first).collect();
             entries[0].add_similar(others);
             entries
         })
@@ -91,8 +88,10 @@ fn drop_named_edits(entries: &mut Vec<ReportEntry>) {
 fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
     let mut failures = HashMap::new();
     for (index, entry) in entries.iter().enumerate() {
-        if entry.marker == EntryMarker::Failure && !entry.location.is_empty() {
-            failures.entry(entry.location.clone()).or_insert(index);
+        if entry.marker == EntryMarker::Failure
+            && let Some(location) = entry.exact_location()
+        {
+            failures.entry(location.clone()).or_insert(index);
         }
     }
     let find_failure = |entry: &ReportEntry| {
@@ -100,17 +99,19 @@ fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
         if entry.section != Category::Warning || !entry.similar.is_empty() {
             return None;
         }
-        Some((*failures.get(&entry.location)?, rule))
+        Some((*failures.get(entry.exact_location()?)?, rule))
     };
     for (index, rules) in group_by_key(entries.iter().filter_map(find_failure)) {
         let rules = collect_distinct(rules.into_iter()).join(", ");
-        entries[index].add_detail("warnings", Some(format!("{rules} (use --expand)")));
+        entries[index].add_detail(DetailLabel::Warnings, Some(format!("{rules} (use --expand)")));
     }
     let errors = entries.iter().filter(|entry| entry.section == Category::Error);
-    let errors: HashSet<String> = errors.map(|error| error.location.clone()).collect();
+    let errors: HashSet<EntryLocation> =
+        errors.filter_map(ReportEntry::exact_location).cloned().collect();
     entries.retain(|entry| {
-        let is_edit = entry.section == Category::Routine && !entry.location.is_empty();
-        find_failure(entry).is_none() && !(is_edit && errors.contains(&entry.location))
+        let is_rejected_edit = entry.section == Category::Routine
+            && entry.location.as_ref().is_some_and(|location| errors.contains(location));
+        find_failure(entry).is_none() && !is_rejected_edit
     });
 }
 
@@ -122,18 +123,19 @@ fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
             let similar = std::mem::take(&mut entry.similar);
             std::iter::once(entry).chain(similar)
         });
-        let objects = group_by_key(problems.map(|entry| (entry.object.clone(), entry)));
+        let objects = group_by_key(problems.map(|entry| (entry.owners.clone(), entry)));
         if objects.len() > MAX_UNGROUPED {
             let count = objects.iter().map(|(_, problems)| problems.len()).sum();
-            let first = &objects[0].0;
+            let first = &objects[0].1[0].object;
             let others = pluralize(objects.len() - 1, "other object");
             let text =
                 format!("{} in {first} and {others} (use --expand)", pluralize(count, "problem"));
             entries.push(ReportEntry::new(section, "", text));
             continue;
         }
-        entries.extend(objects.into_iter().map(|(object, problems)| {
+        entries.extend(objects.into_iter().map(|(_, problems)| {
             let first = &problems[0];
+            let object = &first.object;
             let mut text =
                 first.edits.first().and_then(EditKey::message).unwrap_or(&first.text).to_owned();
             if !object.is_empty() {

@@ -10,6 +10,8 @@ use cpcap_compare::impact::{Impact, ImpactKind};
 use cpcap_compare::plan::ChangedObject;
 use cpcap_compare::verdict::{AssessedItem, Assessment};
 
+use super::EntryLocation;
+
 /// What is needed to describe an item.
 #[derive(Clone, Copy)]
 pub(super) struct ReportContext<'a> {
@@ -39,15 +41,14 @@ impl<'a> ReportContext<'a> {
         SourceMap::new(self.sources).explain_loss(object.item.name_at(), std::iter::empty(), name)
     }
 
-    /// Returns `file:line:column`, or an empty string. Objects that were read from a cluster or a
-    /// stream have no line that a reader could open.
-    pub(crate) fn location(self, place: Option<Place>) -> String {
-        let Some(place) = place else { return String::new() };
+    /// Objects that were read from a cluster or a stream have no line that a reader could open.
+    pub(crate) fn location(self, place: Option<Place>) -> Option<EntryLocation> {
+        let place = place?;
         let name = self.sources.get(place.file).name();
         if name.starts_with('<') && self.sources.deployment().stored_files.contains(&place.file.0) {
-            return name.to_owned();
+            return Some(EntryLocation::for_file(name));
         }
-        self.sources.place_of(place)
+        Some(EntryLocation::new(place, self.sources))
     }
 }
 

@@ -1,25 +1,20 @@
 //! One entry of the report.
 
-use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::finding::Subject;
 use cpcap_base::grouping::group_by_key;
 use cpcap_base::model::object::ObjectKind;
 use cpcap_base::sort::StableSort as _;
-use cpcap_base::source::Sources;
-use cpcap_compare::impact::AffectedPool;
-use cpcap_compare::plan::ChangedObject;
+use cpcap_base::source::{Place, Sources};
+use cpcap_compare::impact::{AffectedPool, FlavorEffect};
+use cpcap_compare::plan::{ChangeState, ChangedObject};
 use cpcap_compare::verdict::{Category, EditKey};
 
-use super::EntryMarker;
 use super::affected::{AffectedShoot, describe_shoots};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::MAX_UNGROUPED;
 use super::status::default_marker;
 use super::value_diff::ValueDiffLine;
-
-/// The label of the line that stands for [`ReportEntry::affected`].
-pub(super) const AFFECTS: &str = "affects";
-/// The label of the line that stands for [`ReportEntry::regions`].
-pub(super) const REGIONS: &str = "regions";
+use super::{DetailLabel, EntryDetail, EntryLocation, EntryMarker};
 
 /// One item of the report. Its strings are plain text, which each format escapes.
 #[derive(Clone, Debug)]
@@ -29,10 +24,9 @@ pub struct ReportEntry {
     pub object: String,
     pub marker: EntryMarker,
     pub text: String,
-    /// `file:line:column`, or empty.
-    pub location: String,
+    pub location: Option<EntryLocation>,
     /// Where other profiles or landscapes have the same edit.
-    pub other_locations: Vec<String>,
+    pub other_locations: Vec<EntryLocation>,
     pub details: Vec<EntryDetail>,
     /// The edit itself, if it does not fit in `text`.
     pub diff: Vec<ValueDiffLine>,
@@ -46,58 +40,45 @@ pub struct ReportEntry {
     pub landscape: Option<String>,
     /// What the entry stands for. Entries with the same edits are merged, unless there are none.
     pub edits: Vec<EditKey>,
-    /// The object in the heading, for the heading of a merged entry.
+    /// The object in the heading. A merged entry has that of its first part.
     pub subject: Option<EntrySubject>,
+    /// What the heading stands for, once entries are merged.
+    pub owners: Vec<EntryOwner>,
     /// Replaces a `text` that is only true of one object, if entries are merged.
     pub merged_text: Option<String>,
+    /// The flavors that `text` names, if the edit is an addition.
+    pub added_flavors: Option<FlavorEffect>,
 }
 
-/// An additional line, such as `help: …`.
-#[derive(Clone, Debug, Default)]
-pub struct EntryDetail {
-    /// Empty for a line without a label.
-    pub label: &'static str,
-    pub text: String,
-    /// `file:line:column`, or empty.
-    pub location: String,
-    /// Whether it says no more than the entry for the edit at its location.
-    pub restates_edit: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// The object that an entry is about.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EntrySubject {
     pub kind: String,
     pub name: String,
+    /// Set if another object has the same name, so that only its place tells them apart.
+    pub definition: Option<Place>,
+    /// Whether it is a project's profile that only inherits the edit.
+    pub is_inherited: bool,
 }
+
+/// An object in one landscape. Either may be absent.
+pub(super) type EntryOwner = (Option<String>, Option<EntrySubject>);
 
 impl EntrySubject {
-    pub(super) fn new(item: &DecodedObject<'_>) -> Self {
-        Self { kind: item.object.kind.as_str().to_owned(), name: item.object.qualified() }
+    pub(super) fn new(subject: &Subject) -> Self {
+        Self {
+            kind: subject.kind().to_owned(),
+            name: subject.qualified(),
+            definition: None,
+            is_inherited: false,
+        }
     }
 
-    /// Returns `None` if another object has the same name, so that only a file tells them apart.
-    pub(super) fn if_unique(object: &ChangedObject<'_>) -> Option<Self> {
-        (!object.has_namesake).then(|| Self::new(object.item))
-    }
-
-    pub(super) fn is_shoot(&self) -> bool {
-        self.kind == ObjectKind::Shoot.as_str()
-    }
-}
-
-impl From<String> for EntryDetail {
-    fn from(text: String) -> Self {
-        Self { text, ..Self::default() }
-    }
-}
-
-impl EntryDetail {
-    pub(crate) fn line(&self) -> String {
-        let text = &self.text;
-        match (self.label, self.location.as_str()) {
-            ("", "") => text.clone(),
-            ("", prefix) | (prefix, "") => format!("{prefix}: {text}"),
-            (label, location) => format!("{label}: {text} ({location})"),
+    pub(super) fn for_object(object: &ChangedObject<'_>) -> Self {
+        Self {
+            definition: object.has_namesake.then(|| object.item.name_at()),
+            is_inherited: object.state == ChangeState::Same,
+            ..Self::new(object.item.subject())
         }
     }
 }
@@ -113,7 +94,7 @@ impl ReportEntry {
             object: object.into(),
             marker: default_marker(section),
             text: text.into(),
-            location: String::new(),
+            location: None,
             other_locations: Vec::new(),
             details: Vec::new(),
             diff: Vec::new(),
@@ -124,7 +105,9 @@ impl ReportEntry {
             landscape: None,
             edits: Vec::new(),
             subject: None,
+            owners: Vec::new(),
             merged_text: None,
+            added_flavors: None,
         }
     }
 
@@ -161,8 +144,8 @@ impl ReportEntry {
         self
     }
 
-    pub(crate) fn add_detail(&mut self, label: &'static str, text: Option<String>) {
-        self.details.extend(text.map(|text| EntryDetail { label, ..EntryDetail::from(text) }));
+    pub(crate) fn add_detail(&mut self, label: DetailLabel, text: Option<String>) {
+        self.details.extend(text.map(|text| EntryDetail::new(label, text)));
     }
 
     pub(crate) fn add_affected(
@@ -172,7 +155,7 @@ impl ReportEntry {
         expand: bool,
     ) {
         self.affected = AffectedShoot::list(pools, sources);
-        self.add_detail(AFFECTS, self.describe_affected(expand));
+        self.add_detail(DetailLabel::Affects, self.describe_affected(expand));
     }
 
     /// Whether the details name only some of the affected Shoots.
@@ -189,25 +172,35 @@ impl ReportEntry {
         matches!(self.section, Category::Error | Category::Risk | Category::Accepted)
     }
 
+    pub(super) fn is_about_profile(&self) -> bool {
+        self.subject.as_ref().is_some_and(|subject| subject.kind != ObjectKind::Shoot.as_str())
+    }
+
+    /// Returns the location, unless it stands for a whole file or line.
+    pub(super) fn exact_location(&self) -> Option<&EntryLocation> {
+        self.location.as_ref().filter(|location| location.is_exact())
+    }
+
     pub(super) fn add_regions(&mut self, regions: Vec<String>, expand: bool) {
         let list = (!regions.is_empty()).then(|| name_list(&regions, "region", expand));
         self.regions = regions;
-        self.add_detail(REGIONS, list);
+        self.add_detail(DetailLabel::Regions, list);
     }
 
     /// Returns the location, and how many others there are.
-    pub(crate) fn describe_location(&self) -> String {
-        match self.other_locations.len() {
-            0 => self.location.clone(),
-            count => format!("{}, and {count} more", self.location),
-        }
+    pub(crate) fn describe_location(&self) -> Option<String> {
+        let location = self.location.as_ref()?;
+        Some(match self.other_locations.len() {
+            0 => location.to_string(),
+            count => format!("{location}, and {count} more"),
+        })
     }
 
     /// Returns the main line with its location.
     pub(crate) fn line(&self) -> String {
-        match self.location.as_str() {
-            "" => self.text.clone(),
-            _ => format!("{} ({})", self.text, self.describe_location()),
+        match self.describe_location() {
+            None => self.text.clone(),
+            Some(location) => format!("{} ({location})", self.text),
         }
     }
 
@@ -222,15 +215,18 @@ impl ReportEntry {
     pub(crate) fn detail_lines(&self) -> Vec<String> {
         let mut lines: Vec<String> = self.details.iter().map(EntryDetail::line).collect();
         if !self.similar.is_empty() {
-            let places = self.similar.iter().map(|entry| match &entry.object {
-                object if *object != self.object => object,
-                _ => &entry.location,
+            let places = self.similar.iter().filter_map(|entry| {
+                if entry.owners == self.owners {
+                    entry.location.as_ref().map(ToString::to_string)
+                } else {
+                    Some(entry.object.clone())
+                }
             });
-            let mut places: Vec<&str> = places.map(String::as_str).collect();
+            let mut places: Vec<String> = places.collect();
             places.retain(|place| !place.is_empty());
             places.dedup();
             if places.len() > MAX_NAMES {
-                places.splice(MAX_NAMES - 1.., ["…"]);
+                places.splice(MAX_NAMES - 1.., ["…".to_owned()]);
             }
             let count = self.similar.len();
             lines.push(match places.join("; ") {

@@ -3,22 +3,71 @@
 use cpcap_analysis::messages::values::format_flow;
 use cpcap_analysis::messages::{join_truncated, pluralize};
 use cpcap_base::grouping::group_by_key;
+use cpcap_base::model::edit_path::EditPath;
 use cpcap_base::revisions::Revisions;
 use cpcap_base::secrets::ManifestValue;
 use cpcap_compare::plan::{ChangeState, ChangedObject, FieldEdit};
 use cpcap_compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 use serde_json::Value;
 
-use super::ReportEntry;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::flavors::describe_flavor_edits;
 use super::messages::{MAX_NAMES, object_title};
 use super::status::EntryMarker;
 use super::value_diff::{ValueDiffLine, diff_values};
+use super::{DetailLabel, ReportEntry};
 
 /// Longer values are shown as a diff.
 const MAX_VALUE_CHARS: usize = 60;
+
+/// Equal for the edits of an object that share an entry.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum GroupKey {
+    /// A list, the field in its entries, and the fingerprints of the values.
+    Field(EditPath, EditPath, Revisions<Option<u64>>),
+    Addition(AddedEntry),
+    Alone(usize),
+}
+
+/// A short entry that a list of an existing profile gains, without its name.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct AddedEntry {
+    list: String,
+    /// Its other fields in flow style, if it has any.
+    properties: Option<String>,
+}
+
+impl AddedEntry {
+    fn find(object: &ChangedObject<'_>, field: &FieldEdit) -> Option<Self> {
+        if object.is_shoot() || object.state == ChangeState::Added || !field.path.is_entry() {
+            return None;
+        }
+        let list = field.path.without_entries();
+        let (name, _) = field.path.split_entry(&list)?;
+        let Revisions { old: None, new: Some(Value::Object(mut others)) } =
+            field.report_values().mask()
+        else {
+            return None;
+        };
+        if others.remove("name")? != name {
+            return None;
+        }
+        let properties = (!others.is_empty()).then(|| format_flow(&Value::Object(others)));
+        let length = properties.as_ref().map_or(0, |text| text.chars().count());
+        (length <= MAX_VALUE_CHARS).then_some(Self { list, properties })
+    }
+
+    /// Returns `added a, b to spec.providerConfig.machineTypes, with {acceleratedNetworking: true}`.
+    fn describe(&self, fields: &[&FieldEdit]) -> String {
+        let entries = fields.iter().filter_map(|field| field.path.split_entry(&self.list));
+        let names: Vec<&str> = entries.map(|(name, _)| name).collect();
+        let names = join_truncated(&names, MAX_NAMES - 1, MAX_NAMES);
+        let mut text = format!("added {names} to {}", self.list);
+        text.extend(self.properties.iter().map(|properties| format!(", with {properties}")));
+        text
+    }
+}
 
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let items = context.items().enumerate();
@@ -34,13 +83,17 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         {
             return None;
         }
-        let key = match field.path.split_last_entry() {
-            Some((list, _, suffix)) if !context.expand => Ok((
-                list,
-                suffix,
-                field.report_values().map(|value| value.as_ref().map(ManifestValue::fingerprint)),
-            )),
-            _ => Err(index),
+        let addition =
+            AddedEntry::find(object, field).filter(|_| item.category == Category::Routine);
+        let key = match (addition, field.path.split_last_entry()) {
+            _ if context.expand => GroupKey::Alone(index),
+            (Some(addition), _) => GroupKey::Addition(addition),
+            (None, Some((list, _, suffix))) => {
+                let values = field.report_values();
+                let values = values.map(|value| value.as_ref().map(ManifestValue::fingerprint));
+                GroupKey::Field(list, suffix, values)
+            }
+            (None, None) => GroupKey::Alone(index),
         };
         Some(((item.category, object.item.name_at(), key), (object, field)))
     });
@@ -61,6 +114,8 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 edits
             } else if is_new_entry {
                 path
+            } else if let GroupKey::Addition(addition) = &key {
+                addition.describe(&fields)
             } else if let Some(values) = describe_values(first, object.is_shoot()) {
                 format!("{path}{values}")
             } else if category == Category::Routine
@@ -76,19 +131,22 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 diff,
                 location: context.location(Some(first.place)),
                 edits: fields.iter().copied().map(EditKey::for_field).collect(),
-                subject: EntrySubject::if_unique(object),
+                subject: Some(EntrySubject::for_object(object)),
                 ..ReportEntry::new(category, object_title(object, context.sources), text)
             };
-            if is_new_entry {
+            if is_new_entry || matches!(key, GroupKey::Addition(_)) {
                 entry.marker = EntryMarker::Added;
             }
             if category == Category::Unanalyzed && object.is_shoot() {
-                entry.add_detail("not checked", first.find_prerequisite().map(str::to_owned));
+                entry.add_detail(
+                    DetailLabel::NotChecked,
+                    first.find_prerequisite().map(str::to_owned),
+                );
             }
             // A reviewer has to see every value whose effect is unknown.
             let can_fold = category == Category::Routine && !object.is_shoot();
             let field = match key {
-                Ok((list, suffix, _)) if can_fold => Ok((list, suffix)),
+                GroupKey::Field(list, suffix, _) if can_fold => Ok((list, suffix)),
                 _ => Err(index),
             };
             ((place, field), entry)
@@ -102,10 +160,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
 }
 
 fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> ReportEntry {
-    let subject = EntrySubject {
-        kind: neighbor.subject.kind().to_owned(),
-        name: neighbor.subject.qualified(),
-    };
+    let subject = EntrySubject::new(&neighbor.subject);
     let heading = format!("{} {}", subject.kind, subject.name);
     let shown = if context.expand { neighbor.shoots.len() } else { MAX_NAMES - 1 };
     let shoots = join_truncated(&neighbor.shoots, shown, shown + 1);
@@ -118,14 +173,14 @@ fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> R
     };
     let Some(content) = &neighbor.content else {
         let note = "the edit is not shown, because it may have values from a Secret";
-        entry.add_detail("note", Some(note.to_owned()));
+        entry.add_detail(DetailLabel::Note, Some(note.to_owned()));
         return entry;
     };
     let values = content.clone().map(|root| Some(ManifestValue::from_document(root)));
     if !neighbor.hidden_keys.is_empty() {
         let shown = if context.expand { neighbor.hidden_keys.len() } else { MAX_NAMES };
         let keys = join_truncated(&neighbor.hidden_keys, shown, shown + 1);
-        entry.add_detail("changed", Some(format!("{keys} (values are not shown)")));
+        entry.add_detail(DetailLabel::Changed, Some(format!("{keys} (values are not shown)")));
         if content.is_changed() {
             entry.diff = diff_values(&values, context.expand);
         }

@@ -12,7 +12,7 @@ use cpcap_gardener::shoot::validation::HazardKind;
 
 use super::context::ReportContext;
 use super::risks::describe_acceptance;
-use super::{EntryMarker, ReportEntry, ReportFinding};
+use super::{DetailLabel, EntryMarker, ReportEntry, ReportFinding};
 
 /// The number of Shoots that an entry names.
 const MAX_NAMED: usize = 3;
@@ -142,14 +142,14 @@ pub(super) fn describe_hazard(
     if hazard.pools.len() > MAX_NAMED {
         entry.add_affected(&hazard.pools, context.sources, context.expand);
     }
-    entry.add_detail("reason", hazard.reason.as_ref().map(|reason| reason.text.clone()));
+    entry.add_detail(DetailLabel::Reason, hazard.reason.as_ref().map(|reason| reason.text.clone()));
     entry.add_detail(
-        "help",
+        DetailLabel::Help,
         hazard.help.clone().or(suggest_remedy(&hazard.harm).map(str::to_owned)),
     );
     if let Some((kind, decision)) = &hazard.risk {
-        entry.add_detail("risk", Some(kind.code().to_owned()));
-        entry.add_detail("accepted", describe_acceptance(context, *kind, decision));
+        entry.add_detail(DetailLabel::Risk, Some(kind.code().to_owned()));
+        entry.add_detail(DetailLabel::Accepted, describe_acceptance(context, *kind, decision));
     }
     entry.failing(item.fails)
 }

@@ -18,8 +18,8 @@ use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
 
 use super::flavors::{describe_flavor_effect, describe_flavor_transition};
 use super::messages::{
-    MAX_NAMES, artifact_transition, format_transition, name_list, remaining_references,
-    value_transition,
+    MAX_NAMES, abbreviate_artifact_transition, artifact_transition, format_transition, name_list,
+    remaining_references, value_transition,
 };
 use super::siblings::CombinedChange;
 
@@ -106,6 +106,9 @@ impl<'a> ChangeDescription<'a> {
             ImpactDetail::Impossible { .. } => self.restriction(),
             ImpactDetail::Incompatible => format!("no longer compatible: {machines} with {images}"),
             ImpactDetail::Compatible => match &change.flavor {
+                Some(FlavorEffect::Moved(FlavorMove::Unbootable(_))) => {
+                    format!("now admitted, but does not boot: {machines} with {images}")
+                }
                 Some(
                     FlavorEffect::Supported(name) | FlavorEffect::Moved(FlavorMove::Gained(name)),
                 ) => {
@@ -293,7 +296,11 @@ impl<'a> ChangeDescription<'a> {
             if !change.regions.is_empty() && groups.len() > 1 {
                 scope.push(name_list(regions, "region", self.expand));
             }
-            let text = artifact_transition(*before, *after);
+            let text = if self.expand {
+                artifact_transition(*before, *after)
+            } else {
+                abbreviate_artifact_transition(*before, *after)
+            };
             changes.push(if scope.is_empty() {
                 text
             } else {

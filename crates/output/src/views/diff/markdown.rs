@@ -154,7 +154,7 @@ fn format_entry(entry: &ReportEntry, is_table: bool) -> String {
     if is_table {
         let mut lines = entry.detail_lines();
         lines.insert(0, entry.text.clone());
-        let mut places = vec![entry.object.clone(), entry.describe_location()];
+        let mut places = vec![entry.object.clone(), entry.describe_location().unwrap_or_default()];
         places.retain(|place| !place.is_empty());
         if !places.is_empty() {
             lines.push(format!("in {}", places.join(", ")));

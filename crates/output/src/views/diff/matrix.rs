@@ -44,8 +44,7 @@ impl ChangeMatrix {
         let is_shown =
             |impact: &&Impact<'_>| !matches!(impact.flavor, Some(FlavorEffect::Relabeled(_)));
         for impact in impacts.iter().filter(is_shown) {
-            let kind = impact.kind();
-            let Some(label) = cell_label(kind) else {
+            let Some((kind, label)) = classify_cell(impact) else {
                 continue;
             };
             if impact.machine_types.is_empty() {
@@ -89,6 +88,13 @@ impl ChangeMatrix {
             (machines.as_slice(), cells)
         })
     }
+}
+
+fn classify_cell(impact: &Impact<'_>) -> Option<(ImpactKind, &'static str)> {
+    if impact.flavor.as_ref().and_then(FlavorEffect::boot_failure).is_some() {
+        return Some((ImpactKind::Impossible, "admitted, but does not boot"));
+    }
+    Some((impact.kind(), cell_label(impact.kind())?))
 }
 
 fn cell_label(kind: ImpactKind) -> Option<&'static str> {

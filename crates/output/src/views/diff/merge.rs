@@ -1,6 +1,6 @@
 //! Merges the entries that stand for the same edit in several objects or landscapes.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use cpcap_analysis::messages::join_with_and;
 use cpcap_base::grouping::group_by_key;
@@ -10,13 +10,11 @@ use cpcap_compare::verdict::{Category, EditKey, Timeline};
 
 use super::affected::AffectedShoot;
 use super::condense::condense_entries;
-use super::entry::{AFFECTS, EntrySubject, REGIONS};
+use super::entry::{EntryOwner, EntrySubject};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::collect_distinct;
-use super::{EntryDetail, ReportEntry};
+use super::{DetailLabel, EntryDetail, ReportEntry};
 
-/// The details that are about the whole entry, and stay at its end.
-const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];
 /// A merged entry takes further lines with one label only up to this number.
 const MAX_LINES_PER_LABEL: usize = 2;
 
@@ -29,8 +27,9 @@ pub(crate) fn merge_entries(
     expand: bool,
 ) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
-        let has_name = entry.subject.is_some() || entry.object.is_empty();
-        let position = (expand || entry.edits.is_empty() || !has_name).then_some(index);
+        let has_namesake =
+            entry.subject.as_ref().is_some_and(|subject| subject.definition.is_some());
+        let position = (expand || entry.edits.is_empty() || has_namesake).then_some(index);
         ((entry.section, entry.edits.clone(), position), entry)
     });
     let entries =
@@ -40,14 +39,15 @@ pub(crate) fn merge_entries(
 
 /// `entries` is not empty.
 fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEntry {
-    let heading = describe_scope(&entries, landscapes);
+    let owners = list_owners(&entries, landscapes);
+    let heading = describe_owners(&owners, &entries, landscapes);
     let spans_landscapes = entries.iter().any(|entry| entry.landscape != entries[0].landscape);
     let is_shared_step =
         entries.len() > 1 && matches!(entries[0].edits[..], [EditKey::NodeStep(_)]);
     for entry in &mut entries {
         // Unlike a cause, an entry can have several locations.
         if is_shared_step && let Some(cause) = entry.details.first_mut() {
-            entry.location = std::mem::take(&mut cause.location);
+            entry.location = cause.location.take();
         }
         if spans_landscapes {
             for shoot in &mut entry.affected {
@@ -59,6 +59,7 @@ fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEn
     let others = entries.split_off(1);
     let mut merged = entries.swap_remove(0);
     merged.object = heading;
+    merged.owners = owners;
     merged.similar = similar;
     if !others.is_empty() {
         absorb_entries(&mut merged, others);
@@ -69,66 +70,69 @@ fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEn
 /// Takes the further occurrences from `entries`. One that several landscapes share counts once.
 fn merge_similar(entries: &mut [ReportEntry], landscapes: &[String]) -> Vec<ReportEntry> {
     let similar = entries.iter_mut().flat_map(|entry| std::mem::take(&mut entry.similar));
-    let keyed = similar.map(|entry| ((entry.object.clone(), entry.line()), entry));
-    let merge = |(_, mut copies): (_, Vec<ReportEntry>)| ReportEntry {
-        object: describe_scope(&copies, landscapes),
-        ..copies.swap_remove(0)
-    };
-    group_by_key(keyed).into_iter().map(merge).collect()
+    let keyed = similar
+        .map(|entry| ((entry.subject.clone(), entry.edits.clone(), entry.location.clone()), entry));
+    let mut merged = Vec::new();
+    for (_, mut copies) in group_by_key(keyed) {
+        let owners = list_owners(&copies, landscapes);
+        let object = describe_owners(&owners, &copies, landscapes);
+        merged.push(ReportEntry { object, owners, ..copies.swap_remove(0) });
+    }
+    merged
 }
 
 fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
     let has_common_text = merged.merged_text.is_some();
     // The flavors of an addition are worth keeping if all profiles agree on them.
-    let keeps_text = matches!(merged.edits.first(), Some(EditKey::Change(_)))
-        && others.iter().all(|other| other.text == merged.text);
+    let keeps_text = merged.added_flavors.is_some()
+        && others.iter().all(|other| other.added_flavors == merged.added_flavors);
     if let Some(text) = merged.merged_text.take()
         && !keeps_text
     {
         merged.text = text;
     }
-    let mut locations = vec![merged.location.clone()];
+    let mut locations = Vec::from_iter(merged.location.take());
     for other in others {
-        locations.push(other.location);
-        let effect = (!has_common_text
-            && other.text != merged.text
-            && other.merged_text.as_ref() != Some(&merged.text))
-        .then(|| EntryDetail { label: "also", ..EntryDetail::from(other.text) });
-        for detail in effect.into_iter().chain(other.details) {
-            absorb_detail(&mut merged.details, detail);
+        locations.extend(other.location);
+        if !has_common_text && other.merged_text.is_none() {
+            absorb_detail(merged, EntryDetail::new(DetailLabel::Also, other.text));
+        }
+        for detail in other.details {
+            absorb_detail(merged, detail);
         }
         merged.affected.extend(other.affected);
         merged.regions.extend(other.regions);
     }
-    locations.retain(|location| !location.is_empty());
     let mut locations = collect_distinct(locations.into_iter()).into_iter();
-    merged.location = locations.next().unwrap_or_default();
+    merged.location = locations.next();
     merged.other_locations = locations.collect();
     merged.affected = unite_shoots(std::mem::take(&mut merged.affected));
     merged.regions = collect_distinct(std::mem::take(&mut merged.regions).into_iter());
     let regions = Some(name_list(&merged.regions, "region", false));
-    for (label, text) in [(AFFECTS, merged.describe_affected(false)), (REGIONS, regions)] {
-        let detail = merged.details.iter_mut().find(|detail| detail.label == label);
+    let affected = merged.describe_affected(false);
+    for (label, text) in [(DetailLabel::Affects, affected), (DetailLabel::Regions, regions)] {
+        let detail = merged.details.iter_mut().find(|detail| detail.label == Some(label));
         if let (Some(detail), Some(text)) = (detail, text) {
             detail.text = text;
         }
     }
 }
 
-/// Adds a line that says something new. Related locations stay those of the first object.
-fn absorb_detail(details: &mut Vec<EntryDetail>, detail: EntryDetail) {
+/// Adds a line, unless the entry prints it already. Related locations stay those of the first object.
+fn absorb_detail(entry: &mut ReportEntry, detail: EntryDetail) {
     let limit = match detail.label {
-        "" => 0,
-        AFFECTS | REGIONS | "help" => 1,
-        _ => MAX_LINES_PER_LABEL,
+        None => 0,
+        Some(DetailLabel::Affects | DetailLabel::Regions | DetailLabel::Help) => 1,
+        Some(_) => MAX_LINES_PER_LABEL,
     };
+    let details = &mut entry.details;
     let alike = || details.iter().filter(|known| known.label == detail.label);
-    if alike().count() >= limit || alike().any(|known| known.text == detail.text) {
+    let is_printed = entry.text == detail.text || alike().any(|known| known.text == detail.text);
+    if is_printed || alike().count() >= limit {
         return;
     }
     let last_alike = details.iter().rposition(|known| known.label == detail.label);
-    let is_closing =
-        |known: &EntryDetail| CLOSING_LABELS.contains(&known.label) || known.label == AFFECTS;
+    let is_closing = |known: &EntryDetail| known.label.is_some_and(DetailLabel::is_closing);
     let position =
         last_alike.map(|position| position + 1).or_else(|| details.iter().position(is_closing));
     details.insert(position.unwrap_or(details.len()), detail);
@@ -153,21 +157,32 @@ fn unite_shoots(shoots: Vec<AffectedShoot>) -> Vec<AffectedShoot> {
     united
 }
 
-/// Returns `CloudProfiles aws and gcp, in live and canary; CloudProfile aws, in dev`.
-fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
-    let by_landscape = entries.iter().map(|entry| {
+fn list_owners(entries: &[ReportEntry], landscapes: &[String]) -> Vec<EntryOwner> {
+    collect_distinct(entries.iter().map(|entry| {
         let is_named = landscapes.len() > 1 && !entry.is_about_file;
-        let landscape = if is_named { entry.landscape.as_deref() } else { None };
-        (landscape, entry)
-    });
+        let landscape = if is_named { entry.landscape.clone() } else { None };
+        (landscape, entry.subject.clone())
+    }))
+}
+
+/// Returns `CloudProfiles aws and gcp, in live and canary; CloudProfile aws, in dev`. `owners` are
+/// those of `entries`.
+fn describe_owners(
+    owners: &[EntryOwner],
+    entries: &[ReportEntry],
+    landscapes: &[String],
+) -> String {
     // The affected Shoots already say in which landscapes it matters.
-    let all_objects = (entries[0].is_problem() || entries[0].section == Category::Nodes)
-        .then(|| describe_objects(&Vec::from_iter(entries)));
-    let by_objects = group_by_key(by_landscape).into_iter().map(|(landscape, entries)| {
-        let objects = all_objects.clone();
-        (objects.unwrap_or_else(|| describe_objects(&entries)), landscape)
+    let is_combined = entries[0].is_problem() || entries[0].section == Category::Nodes;
+    let by_landscape = owners.iter().map(|(landscape, subject)| (landscape.as_deref(), subject));
+    let by_subjects = group_by_key(by_landscape).into_iter().map(|(landscape, mut subjects)| {
+        if is_combined {
+            subjects = owners.iter().map(|(_, subject)| subject).collect();
+        }
+        (subjects.into_iter().flatten().collect::<BTreeSet<_>>(), landscape)
     });
-    let scopes = group_by_key(by_objects).into_iter().map(|(objects, names)| {
+    let scopes = group_by_key(by_subjects).into_iter().map(|(subjects, names)| {
+        let objects = describe_subjects(&subjects, entries);
         let names: Vec<&str> = names.into_iter().flatten().collect();
         let names = match names.len() {
             0 => return objects,
@@ -182,14 +197,18 @@ fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
     scopes.collect::<Vec<_>>().join("; ")
 }
 
-fn describe_objects(entries: &[&ReportEntry]) -> String {
-    let headings = collect_distinct(entries.iter().map(|entry| &entry.object));
-    if let [heading] = headings[..] {
-        return heading.clone();
+/// A single subject keeps the heading of its entry.
+fn describe_subjects(subjects: &BTreeSet<&EntrySubject>, entries: &[ReportEntry]) -> String {
+    let mut entries = entries.iter();
+    if subjects.len() <= 1
+        && let Some(entry) =
+            entries.find(|entry| entry.subject.as_ref() == subjects.first().copied())
+    {
+        return entry.object.clone();
     }
-    let mut subjects = collect_distinct(entries.iter().filter_map(|entry| entry.subject.as_ref()));
-    subjects.stable_sort_by(|first, second| compare_naturally(&first.name, &second.name));
-    let kinds = group_by_key(subjects.into_iter().map(|EntrySubject { kind, name }| (kind, name)));
+    let mut names = collect_distinct(subjects.iter().map(|subject| (&subject.kind, &subject.name)));
+    names.stable_sort_by(|(_, first), (_, second)| compare_naturally(first, second));
+    let kinds = group_by_key(names);
     let kinds = kinds.iter().map(|(kind, names)| match names.len() {
         1 => format!("{kind} {}", names[0]),
         2..=MAX_NAMES => format!("{kind}s {}", join_with_and(names)),

@@ -221,6 +221,26 @@ pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> 
     format_transition(before.map(short_artifact_name), after.map(short_artifact_name))
 }
 
+/// Like [`artifact_transition`], without the leading and trailing segments that two paths share.
+pub(super) fn abbreviate_artifact_transition(before: Option<&str>, after: Option<&str>) -> String {
+    let Some((old, new)) = before.zip(after).filter(|(old, new)| old != new) else {
+        return artifact_transition(before, after);
+    };
+    let old: Vec<&str> = old.split('/').collect();
+    let new: Vec<&str> = new.split('/').collect();
+    let limit = old.len().min(new.len()) - 1;
+    let is_shared = |(old, new): &(&&str, &&str)| old == new;
+    let leading = old.iter().zip(&new).take(limit).take_while(is_shared).count();
+    let from_end = old.iter().rev().zip(new.iter().rev());
+    let trailing = from_end.take(limit - leading).take_while(is_shared).count();
+    let abbreviate = |segments: &[&str]| {
+        let prefix = if leading > 0 { "…/" } else { "" };
+        let suffix = if trailing > 0 { "/…" } else { "" };
+        format!("{prefix}{}{suffix}", segments[leading..segments.len() - trailing].join("/"))
+    };
+    artifact_transition(Some(&abbreviate(&old)), Some(&abbreviate(&new)))
+}
+
 /// Returns the old and the new value of a change.
 pub(super) fn value_transition(impact: &Impact<'_>) -> String {
     format_transition(impact.before.as_ref(), impact.after.as_ref())

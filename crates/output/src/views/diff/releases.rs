@@ -9,11 +9,11 @@ use cpcap_compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, nam
 use cpcap_compare::plan::ChangedObject;
 use cpcap_compare::verdict::{Category, EditKey, ReleaseScope, unite_pools};
 
-use super::ReportEntry;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_title;
 use super::projects::{describe_owners, join};
+use super::{DetailLabel, ReportEntry};
 
 const CODE: &str = "check/release";
 
@@ -49,10 +49,11 @@ pub(super) fn describe_impact(
     let mut entry = ReportEntry {
         location: context.location(impact.place),
         edits: vec![EditKey::for_finding(context.assessment, &finding)],
-        subject: EntrySubject::if_unique(object),
+        subject: Some(EntrySubject::for_object(object)),
         ..ReportEntry::new(category, object_title(object, context.sources), finding.message)
     };
-    entry.add_detail("reason", impact.effect.explain().or_else(|| impact.reason.clone()));
+    entry
+        .add_detail(DetailLabel::Reason, impact.effect.explain().or_else(|| impact.reason.clone()));
     let changes_flavor = matches!(
         impact.effect.kind,
         ReleaseEffectKind::OtherFlavor(_) | ReleaseEffectKind::WorseFlavor(..)
@@ -61,14 +62,14 @@ pub(super) fn describe_impact(
     if let Some(baseline) =
         impact.baseline.filter(|version| *version != impact.effect.version && !is_reuse)
     {
-        entry.add_detail("compared with", Some(format!("{baseline}, which it follows")));
+        entry.add_detail(DetailLabel::ComparedWith, Some(format!("{baseline}, which it follows")));
     } else if changes_flavor && impact.pools.is_empty() {
         let origin = "the highest earlier version that these machine types can run";
-        entry.add_detail("compared with", Some(origin.to_owned()));
+        entry.add_detail(DetailLabel::ComparedWith, Some(origin.to_owned()));
     }
     if context.expand && !impact.machine_types.is_empty() {
         let names = Vec::from_iter(impact.machine_types.iter().copied());
-        entry.add_detail("machine types", Some(names.join(", ")));
+        entry.add_detail(DetailLabel::MachineTypes, Some(names.join(", ")));
     }
     let owners = match &impact.effect.kind {
         ReleaseEffectKind::Loss(_, projects) if projects.len() > 1 => {
@@ -77,10 +78,10 @@ pub(super) fn describe_impact(
         ReleaseEffectKind::Loss(..) => None,
         _ => describe_owners(&object.projects, &impact.machine_types, context.expand),
     };
-    entry.add_detail("projects", owners);
+    entry.add_detail(DetailLabel::Projects, owners);
     let pools = unite_pools(std::iter::once(impact.pools.as_slice()));
     entry.add_affected(&pools, context.sources, context.expand);
-    entry.add_detail("help", finding.help);
+    entry.add_detail(DetailLabel::Help, finding.help);
     entry
 }
 

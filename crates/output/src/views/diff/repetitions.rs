@@ -1,10 +1,10 @@
 //! Leaves out what the timeline and the nodes only repeat. `--expand` skips this.
 
 use std::collections::{HashMap, HashSet};
-use std::iter::once;
 
 use cpcap_compare::verdict::Category;
 
+use super::EntryLocation;
 use super::report::ChangeReport;
 use super::status::EntryMarker;
 use super::timeline::TimelineTable;
@@ -15,22 +15,22 @@ impl ChangeReport {
         if self.timeline.repeats_steps(steps) {
             self.timeline = TimelineTable::default();
         }
-        let mut edits: HashMap<&str, usize> = HashMap::new();
+        let mut edits: HashMap<_, usize> = HashMap::new();
         for entry in self.entries.iter().filter(|entry| entry.section == Category::Routine) {
-            *edits.entry(&entry.object).or_default() += 1;
+            *edits.entry(&entry.owners).or_default() += 1;
         }
         // Of several edits to an object, the cause says which one has the effect.
         let evident = self.entries.iter().filter(|entry| {
             entry.section == Category::Routine
-                && (entry.marker != EntryMarker::Changed || edits[entry.object.as_str()] == 1)
+                && (entry.marker != EntryMarker::Changed || edits[&entry.owners] == 1)
         });
-        let evident = evident.flat_map(|entry| once(&entry.location).chain(&entry.other_locations));
-        let evident: HashSet<String> = evident.cloned().collect();
+        let evident = evident.flat_map(|entry| entry.location.iter().chain(&entry.other_locations));
+        let evident: HashSet<EntryLocation> =
+            evident.filter(|location| location.is_exact()).cloned().collect();
         for entry in &mut self.entries {
             entry.details.retain(|detail| {
                 !detail.restates_edit
-                    || detail.location.is_empty()
-                    || !evident.contains(&detail.location)
+                    || detail.location.as_ref().is_none_or(|location| !evident.contains(location))
             });
         }
     }

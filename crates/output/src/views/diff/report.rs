@@ -25,7 +25,7 @@ use super::entry::EntrySubject;
 use super::failure_causes::is_about_repository;
 use super::matrix::ChangeMatrix;
 use super::{
-    CheckOutcome, EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus,
+    CheckOutcome, DetailLabel, EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus,
     TimelineTable, describe_entry, fields, hazards, merge_entries, messages, nodes, releases,
     risks, routine, stages, summarize_cause, summary,
 };
@@ -272,11 +272,13 @@ impl<'a> ReportContext<'a> {
     /// Describes the same finding about several files. `findings` is not empty.
     fn repeated_entry(self, category: Category, findings: &[&Finding]) -> ReportEntry {
         let mut entry = self.finding_entry(category, findings[0]);
-        let others: Vec<_> =
-            findings[1..].iter().map(|finding| self.location(Some(finding.place))).collect();
+        let others: Vec<_> = findings[1..]
+            .iter()
+            .filter_map(|finding| self.location(Some(finding.place)))
+            .map(|location| location.to_string())
+            .collect();
         if !others.is_empty() {
-            let detail = EntryDetail { label: "also", ..EntryDetail::from(others.join(", ")) };
-            entry.details.insert(0, detail);
+            entry.details.insert(0, EntryDetail::new(DetailLabel::Also, others.join(", ")));
         }
         entry
     }
@@ -304,22 +306,23 @@ impl<'a> ReportContext<'a> {
         entry.merged_text = removed.map(|entry| {
             format!("{} cannot be removed, because it is still in use", describe_entry(entry, 1))
         });
-        entry.add_detail("help", finding.help.clone());
+        entry.add_detail(DetailLabel::Help, finding.help.clone());
         if !self.expand {
             let consequences = self.assessment.list_consequences(finding);
-            entry.add_detail("", messages::count_consequences(&consequences));
+            entry
+                .details
+                .extend(messages::count_consequences(&consequences).map(EntryDetail::from));
         }
         entry.is_about_file = is_about_repository(finding);
         if !entry.is_about_file {
             let subject = &finding.subject;
             let object = subject.kind_and_name();
             object.trim().clone_into(&mut entry.object);
-            entry.subject =
-                subject.kind.clone().map(|kind| EntrySubject { kind, name: subject.qualified() });
+            entry.subject = subject.kind.is_some().then(|| EntrySubject::new(subject));
             entry.text = format!("{}{}", finding.relative_prefix(), finding.display_message());
             entry.location = self.location(Some(finding.place));
             let rule = (category != Category::Routine).then(|| finding.rule.to_owned());
-            entry.add_detail("rule", rule);
+            entry.add_detail(DetailLabel::Rule, rule);
         }
         entry
     }
@@ -329,7 +332,7 @@ impl<'a> ReportContext<'a> {
         Some(match item.content {
             ItemContent::Question(question) => {
                 let mut entry = self.question_entry(item.category, question);
-                entry.add_detail("help", self.assessment.suggest_allowance(item));
+                entry.add_detail(DetailLabel::Help, self.assessment.suggest_allowance(item));
                 entry
             }
             ItemContent::Object(object) => self.object_entry(item.category, object),
@@ -367,10 +370,7 @@ impl<'a> ReportContext<'a> {
             let text = messages::describe_question(question, self.sources);
             return ReportEntry::new(category, "", text);
         };
-        let subject = EntrySubject {
-            kind: question.subject.kind().to_owned(),
-            name: question.subject.qualified(),
-        };
+        let subject = EntrySubject::new(&question.subject);
         let heading = format!("{} {}", subject.kind, subject.name);
         let text = messages::describe_missing_shoots(removed, elsewhere, self.sources);
         ReportEntry {
@@ -470,7 +470,7 @@ fn identify_rollout(entry: ReportEntry, pool: PlannedPool<'_>) -> ReportEntry {
     };
     ReportEntry {
         edits: vec![EditKey::for_rollout(pool)],
-        subject: pool.shoot.changed_profile.map(EntrySubject::new),
+        subject: pool.shoot.changed_profile.map(|profile| EntrySubject::new(profile.subject())),
         merged_text: Some(text.to_owned()),
         ..entry
     }

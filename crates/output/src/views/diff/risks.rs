@@ -28,7 +28,7 @@ use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::projects::{describe_overrides, describe_owners};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
-use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
+use super::{DetailLabel, EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::views::acceptances::{UNKNOWN_REASON, propose_entry_acceptances};
 
 /// Up to this many further effects are all listed.
@@ -120,14 +120,14 @@ fn describe_risks<'a>(
     let title = object_title(object, context.sources);
     let mut entry = ReportEntry::new(category, title, "");
     entry.edits = collect_distinct(risks.iter().map(|risk| EditKey::for_risk(risk)));
-    entry.subject = EntrySubject::if_unique(object);
+    entry.subject = Some(EntrySubject::for_object(object));
     let Some(&first) = effects.first() else {
         return entry;
     };
     entry.text.clone_from(&first.risk.effect);
     entry.location = context.location(risks[0].locate_effect(first));
     let deadlines = Deadlines::new(context, &effects);
-    entry.add_detail("when", deadlines.describe(first));
+    entry.add_detail(DetailLabel::When, deadlines.describe(first));
     entry.add_regions(list_regions(first, &effects), context.expand);
     add_explanation(context, &mut entry, first, risks);
     let lines = effects.iter().map(|effect| {
@@ -142,25 +142,31 @@ fn describe_risks<'a>(
     let further = collect_distinct(lines).split_off(1);
     add_further_effects(&mut entry, first.risk.kind, further, context.expand);
     for text in describe_scope(object, &effects, context.expand) {
-        entry.add_detail("change", Some(text));
+        entry.add_detail(DetailLabel::Change, Some(text));
     }
-    entry.add_detail("machine types", list_moved_machine_types(object, &effects));
+    entry.add_detail(DetailLabel::MachineTypes, list_moved_machine_types(object, &effects));
     let releases = effects.iter().filter_map(|effect| effect.risk.release.as_ref());
     let reached = releases.flat_map(|release| &release.machine_types).copied().collect();
-    entry.add_detail("projects", describe_owners(&object.projects, &reached, context.expand));
+    entry.add_detail(
+        DetailLabel::Projects,
+        describe_owners(&object.projects, &reached, context.expand),
+    );
     let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
-    entry.add_detail("overrides", describe_overrides(&object.projects, &edits, context.expand));
+    entry.add_detail(
+        DetailLabel::Overrides,
+        describe_overrides(&object.projects, &edits, context.expand),
+    );
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
-        entry.add_detail("affects", Some(unknown.to_owned()));
+        entry.add_detail(DetailLabel::Affects, Some(unknown.to_owned()));
     } else if !object.is_shoot() {
         entry.add_affected(&pools, context.sources, context.expand);
     } else {
         let names: Vec<_> =
             pools.iter().map(|pool| pool.pool).filter(|name| !name.is_empty()).collect();
         let list = name_list(&names, "pool", context.expand);
-        entry.add_detail("worker pools", (!names.is_empty()).then_some(list));
+        entry.add_detail(DetailLabel::WorkerPools, (!names.is_empty()).then_some(list));
     }
     let kinds =
         group_by_key(risks.iter().map(|risk| (risk.kind, ()))).into_iter().map(|(kind, risks)| {
@@ -169,11 +175,11 @@ fn describe_risks<'a>(
                 _ => kind.code().to_owned(),
             }
         });
-    entry.add_detail("risk", Some(kinds.collect::<Vec<_>>().join(", ")));
+    entry.add_detail(DetailLabel::Risk, Some(kinds.collect::<Vec<_>>().join(", ")));
     let reasons = collect_distinct(
         risks.iter().filter_map(|risk| describe_acceptance(context, risk.kind, &risk.decision)),
     );
-    entry.add_detail("accepted", (!reasons.is_empty()).then(|| reasons.join("; ")));
+    entry.add_detail(DetailLabel::Accepted, (!reasons.is_empty()).then(|| reasons.join("; ")));
     entry
 }
 
@@ -284,16 +290,16 @@ fn add_explanation<'a>(
     {
         let change = CombinedChange::new(&[change]);
         let description = ChangeDescription::new(object, &change, context.expand);
-        entry.add_detail("effect", description.effect());
+        entry.add_detail(DetailLabel::Effect, description.effect());
     }
     if matches!(first.risk.kind, RiskKind::ArtifactChanged | RiskKind::FlavorChanged)
         && first.risk.date.is_none()
         && !first.risk.is_networking
     {
         let effect = "running nodes keep the old image, and new nodes get the new one";
-        entry.add_detail("effect", Some(effect.to_owned()));
+        entry.add_detail(DetailLabel::Effect, Some(effect.to_owned()));
     }
-    entry.add_detail("reason", first.risk.reason.clone());
+    entry.add_detail(DetailLabel::Reason, first.risk.reason.clone());
     let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
     if edits.is_empty() {
         // A changed list is the fallback if no cause was found.
@@ -303,24 +309,24 @@ fn add_explanation<'a>(
             !first.risk.is_networking || *cause != ImpactCause::ChangedProviderPart
         });
         let cause = cause.and_then(describe_cause);
-        entry.add_detail("cause", cause.map(str::to_owned));
-        if entry.location.is_empty() {
+        entry.add_detail(DetailLabel::Cause, cause.map(str::to_owned));
+        if entry.location.is_none() {
             entry.location = context.location(change.and_then(|change| change.old));
         }
         return;
     }
     let edit = CombinedChange::new(&edits);
-    let mut cause = EntryDetail {
-        label: "cause",
-        ..EntryDetail::from(ChangeDescription::new(object, &edit, context.expand).text())
-    };
+    let mut cause = EntryDetail::new(
+        DetailLabel::Cause,
+        ChangeDescription::new(object, &edit, context.expand).text(),
+    );
     match context.location(edit.change.new.or(edit.change.old)) {
         location if location == entry.location => {}
-        location if entry.location.is_empty() => entry.location = location,
+        location if entry.location.is_none() => entry.location = location,
         location => cause.location = location,
     }
     entry.details.push(cause);
-    entry.add_detail("reason", context.explain_indirect_removal(object, edits[0]));
+    entry.add_detail(DetailLabel::Reason, context.explain_indirect_removal(object, edits[0]));
 }
 
 /// Lists few effects in full. Otherwise, lists one for each kind of risk other than `first`, and one of
@@ -338,11 +344,11 @@ fn add_further_effects(
     }
     let omitted = count - effects.len();
     for (_, text) in effects {
-        entry.add_detail("also", Some(text));
+        entry.add_detail(DetailLabel::Also, Some(text));
     }
     if omitted > 0 {
         let note = format!("{} (use --expand)", pluralize(omitted, "similar effect"));
-        entry.add_detail("also", Some(note));
+        entry.add_detail(DetailLabel::Also, Some(note));
     }
 }
 

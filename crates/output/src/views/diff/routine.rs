@@ -17,7 +17,7 @@ use super::flavors::describe_flavor_effect;
 use super::impacts::ChangeDescription;
 use super::projects::{describe_claims, describe_overrides};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
-use super::{EntryMarker, ReportEntry, messages};
+use super::{DetailLabel, EntryMarker, ReportEntry, messages};
 
 /// In an object with more edits than this, even two of the same kind share an entry.
 const MAX_SEPARATE_EDITS: usize = 6;
@@ -82,7 +82,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 let text = "further effects on machine types and images (use --expand)";
                 entries.push(ReportEntry {
                     edits: vec![EditKey::Consequences],
-                    subject: EntrySubject::if_unique(object),
+                    subject: Some(EntrySubject::for_object(object)),
                     ..ReportEntry::new(category, title, text)
                 });
             }
@@ -186,13 +186,14 @@ pub(super) fn describe_changes<'a>(
     let mut entry = ReportEntry {
         location: context.location(impact.new.or(impact.old)),
         edits: impacts.iter().map(|impact| EditKey::for_change(object, impact)).collect(),
-        subject: EntrySubject::if_unique(object),
+        subject: Some(EntrySubject::for_object(object)),
         ..ReportEntry::new(category, title, description.text())
     };
     if impact.kind() == ImpactKind::Added
         && let Some(flavors) = impact.flavor.as_ref().and_then(describe_flavor_effect)
     {
         entry.merged_text = Some(entry.text.clone());
+        entry.added_flavors.clone_from(&impact.flavor);
         entry.text += &format!(", {flavors}");
     }
     if category == Category::Routine {
@@ -204,16 +205,23 @@ pub(super) fn describe_changes<'a>(
             _ => EntryMarker::Changed,
         };
     }
-    entry.add_detail("effect", description.effect());
-    entry.add_detail("cause", context.explain_indirect_removal(object, impact));
+    entry.add_detail(DetailLabel::Effect, description.effect());
+    entry.add_detail(DetailLabel::Cause, context.explain_indirect_removal(object, impact));
     let projects = &object.projects;
-    entry.add_detail("projects", describe_claims(projects, impact, context.expand));
-    entry.add_detail("overrides", describe_overrides(projects, impacts, context.expand));
+    entry.add_detail(DetailLabel::Projects, describe_claims(projects, impact, context.expand));
+    entry.add_detail(DetailLabel::Overrides, describe_overrides(projects, impacts, context.expand));
     if let Some(FlavorEffect::Incompatible(reason)) = &impact.flavor {
-        entry.add_detail("reason", reason.clone());
+        entry.add_detail(DetailLabel::Reason, reason.clone());
+    }
+    if let Some(reason) = impact.flavor.as_ref().and_then(FlavorEffect::boot_failure) {
+        entry.marker = EntryMarker::Warning;
+        entry.add_detail(DetailLabel::Reason, Some(reason.to_owned()));
     }
     if impact.is_repair {
-        entry.add_detail("repair", Some("the previous image does not boot on them".to_owned()));
+        entry.add_detail(
+            DetailLabel::Repair,
+            Some("the previous image does not boot on them".to_owned()),
+        );
     }
     // The edit that moves a default is usually the entry above it.
     let is_version_edit = |other: &Impact<'_>| {
@@ -225,9 +233,9 @@ pub(super) fn describe_changes<'a>(
         && impact.kind() == ImpactKind::Default
         && object.impacts.iter().any(is_version_edit)
     {
-        entry.location.clear();
+        entry.location = None;
     } else {
-        entry.add_detail("cause", description.cause());
+        entry.add_detail(DetailLabel::Cause, description.cause());
     }
     if !object.is_shoot() && !object.is_removed_in_use() {
         let risks = &context.assessment.risks;

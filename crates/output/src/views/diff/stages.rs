@@ -6,7 +6,7 @@ use cpcap_compare::verdict::{AssessedItem, EditKey, RiskDecision, SkippedStage};
 use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::risks::describe_acceptance;
-use super::{ReportEntry, ReportFinding};
+use super::{DetailLabel, ReportEntry, ReportFinding};
 
 const KIND: RiskKind = RiskKind::StageSkipped;
 
@@ -17,17 +17,16 @@ pub(super) fn describe_stage(
     decision: &RiskDecision<'_>,
 ) -> ReportEntry {
     let finding = &stage.finding;
-    let subject =
-        EntrySubject { kind: finding.subject.kind().to_owned(), name: finding.subject.qualified() };
+    let subject = EntrySubject::new(&finding.subject);
     let heading = format!("{} {}", subject.kind, subject.name);
     let mut entry = ReportEntry {
-        location: context.sources.place_of(finding.place),
+        location: context.location(Some(finding.place)),
         edits: vec![EditKey::for_finding(context.assessment, finding)],
         subject: Some(subject),
         ..ReportEntry::new(item.category, heading, &finding.message)
     };
-    entry.add_detail("risk", Some(KIND.code().to_owned()));
-    entry.add_detail("accepted", describe_acceptance(context, KIND, decision));
+    entry.add_detail(DetailLabel::Risk, Some(KIND.code().to_owned()));
+    entry.add_detail(DetailLabel::Accepted, describe_acceptance(context, KIND, decision));
     entry.failing(item.fails)
 }
 

@@ -2,7 +2,7 @@
 
 use super::wording::Wordings;
 
-/// What a clause is about, most important first. Decisions about the line read only this.
+/// What a clause is about. Of the clauses with one [`Reach`], the most important comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Topic {
     /// Harm to a Shoot.
@@ -42,6 +42,19 @@ pub(super) enum Topic {
     AllClear,
 }
 
+/// Whom a clause concerns. What happens to running Shoots precedes everything else.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Reach {
+    RunningShoots,
+    Manifests,
+}
+
+impl Reach {
+    pub(super) fn of_shoots(count: usize) -> Self {
+        if count > 0 { Self::RunningShoots } else { Self::Manifests }
+    }
+}
+
 /// How a clause is counted if the line shows another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ClauseKind {
@@ -56,6 +69,19 @@ impl Topic {
             Self::UnseenEdit | Self::Review | Self::Gap => ClauseKind::Gap,
             Self::Routine | Self::AllClear => ClauseKind::Routine,
             _ => ClauseKind::Finding,
+        }
+    }
+
+    /// The reach of a clause that does not state its own. A blocker holds back every effect.
+    pub(super) fn reach(self) -> Reach {
+        match self {
+            Self::Hazard
+            | Self::RemovedShoot
+            | Self::Blocker
+            | Self::Effect
+            | Self::Draining
+            | Self::Maintenance => Reach::RunningShoots,
+            _ => Reach::Manifests,
         }
     }
 
@@ -86,13 +112,14 @@ pub(super) enum Lead {
 }
 
 pub(super) struct Clause {
+    pub reach: Reach,
     pub topic: Topic,
     pub wordings: Wordings,
     /// Whether it is a gap that also names one of the routine edits.
     pub names_edit: bool,
 }
 
-/// Clauses, ordered by topic.
+/// Clauses, ordered by reach and topic.
 #[derive(Default)]
 pub(super) struct Clauses(Vec<Clause>);
 
@@ -103,12 +130,18 @@ impl Clauses {
         clauses: impl IntoIterator<Item = W>,
     ) {
         for wordings in clauses {
-            self.insert(Clause { topic, wordings: wordings.into(), names_edit: false });
+            self.add_with_reach(topic.reach(), topic, wordings.into());
         }
     }
 
+    pub(super) fn add_with_reach(&mut self, reach: Reach, topic: Topic, wordings: Wordings) {
+        self.insert(Clause { reach, topic, wordings, names_edit: false });
+    }
+
     pub(super) fn insert(&mut self, clause: Clause) {
-        let position = self.0.partition_point(|other| other.topic <= clause.topic);
+        let position = self
+            .0
+            .partition_point(|other| (other.reach, other.topic) <= (clause.reach, clause.topic));
         self.0.insert(position, clause);
     }
 

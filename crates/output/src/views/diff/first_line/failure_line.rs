@@ -35,23 +35,23 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
         endings = vec![format!(" ({count} problems in all)"), format!(" ({} more)", count - 1)];
     } else if let (FailureKind::Rejected | FailureKind::NewError, [error]) = (kind, &problems[..])
         && error.subject.is_some()
-        && !error.location.is_empty()
+        && let Some(location) = &error.location
     {
         // An error's message need not say which of a profile's many entries it is about.
         let first = outcome
             .entries
             .iter()
             .find(|entry| entry.section == Category::Error && entry.marker != EntryMarker::Failure);
-        wordings =
-            wordings.with_optional_suffix(&format!(" ({})", first.unwrap_or(error).location));
+        let location = first.and_then(|first| first.location.as_ref()).unwrap_or(location);
+        wordings = wordings.with_optional_suffix(&format!(" ({location})"));
     }
     match kind {
         FailureKind::NotApplied => {
             let is_cause = |gap: &RecordedGap| gap.fails && gap.kind == CoverageGap::NotApplied;
             wordings = wordings.prefer_fallbacks(describe_gaps(outcome.summary, is_cause));
             let first = outcome.entries.iter().find(|entry| entry.section == Category::NotApplied);
-            if let Some(first) = first.filter(|first| !first.location.is_empty()) {
-                wordings = wordings.with_optional_suffix(&format!(" ({})", first.location));
+            if let Some(location) = first.and_then(|first| first.location.as_ref()) {
+                wordings = wordings.with_optional_suffix(&format!(" ({location})"));
             }
         }
         FailureKind::Unknown(kind) => {
@@ -143,12 +143,9 @@ fn name_objects(scope: &FailureScope, entries: &[ReportEntry]) -> [String; 2] {
         // An error without an object, such as a syntax error, has only a location.
         _ => entries
             .iter()
-            .find(|entry| {
-                entry.section == Category::Error
-                    && entry.subject.is_none()
-                    && !entry.location.is_empty()
-            })
-            .map_or_else(|| "the input".to_owned(), |entry| shorten_path(&entry.location)),
+            .filter(|entry| entry.section == Category::Error && entry.subject.is_none())
+            .find_map(|entry| entry.location.as_ref())
+            .map_or_else(|| "the input".to_owned(), |location| shorten_path(&location.to_string())),
     };
     [objects.clone(), objects]
 }

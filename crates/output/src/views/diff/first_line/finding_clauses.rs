@@ -8,7 +8,7 @@ use cpcap_compare::verdict::{Category, LikelyMistake, ReleaseScope, Statement, S
 use cpcap_gardener::flavor_map::losses::Loss;
 
 use super::CheckOutcome;
-use super::clause::{ClauseKind, Clauses, Topic};
+use super::clause::{ClauseKind, Clauses, Reach, Topic};
 use super::failure_line::describe_consequence;
 use super::gap_clauses::add_gaps;
 use super::profile_edits::{describe_moves, list_type_wordings};
@@ -58,8 +58,8 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
         Statement::Blocker => {
             let first = outcome.entries.iter().find(|entry| entry.section == Category::Blocker);
             let place = first
-                .filter(|entry| !entry.location.is_empty())
-                .map(|entry| format!(" at {}", shorten_path(&entry.location)));
+                .and_then(|entry| entry.location.as_ref())
+                .map(|location| format!(" at {}", shorten_path(&location.to_string())));
             clauses.add(
                 Topic::Blocker,
                 [format!(
@@ -78,7 +78,8 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
             for (effect, scope) in list_release_effects(&summary.timeline) {
                 let is_total = effect.loss().is_some_and(Loss::is_total);
                 let topic = if is_total { Topic::LastImage } else { Topic::Release };
-                clauses.add(topic, [word_release(effect, scope)]);
+                let reach = Reach::of_shoots(scope.shoots.len());
+                clauses.add_with_reach(reach, topic, word_release(effect, scope));
             }
         }
         Statement::Deployment | Statement::Gaps => add_gaps(outcome, statement, clauses),
@@ -94,22 +95,30 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
         // The other events are stated with their causes.
         Statement::Events => {}
         Statement::SideEffect => {
-            let effect = summary.side_effect.as_ref();
-            clauses.add(
-                Topic::Drift,
-                effect.map(|(effect, object)| describe_side_effect(*effect, object)),
-            );
+            if let Some((effect, object)) = &summary.side_effect {
+                let reach = match effect {
+                    SideEffect::ImplicitUpdate | SideEffect::VersionDrift => Reach::RunningShoots,
+                    SideEffect::RejectedOnReapply | SideEffect::LikelyDrift => Reach::Manifests,
+                };
+                let wordings = describe_side_effect(*effect, object).into();
+                clauses.add_with_reach(reach, Topic::Drift, wordings);
+            }
         }
     }
 }
 
 fn add_risks(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
-    if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
-        clauses.add(Topic::AcceptedRisk, [describe_consequence(kind, scope, outcome)]);
+    let accepted = outcome.failures.most_important_accepted();
+    let open = outcome.failures.most_important_open();
+    for (topic, risk) in [(Topic::AcceptedRisk, accepted), (Topic::Effect, open)] {
+        if let Some((kind, scope)) = risk {
+            let wordings = describe_consequence(kind, scope, outcome);
+            clauses.add_with_reach(Reach::of_shoots(scope.shoots.len()), topic, wordings);
+        }
     }
-    if let Some((kind, scope)) = outcome.failures.most_important_open() {
-        clauses.add(Topic::Effect, [describe_consequence(kind, scope, outcome)]);
-    } else if let count @ 1.. = outcome.summary.shoots_at_risk {
+    if open.is_none()
+        && let count @ 1.. = outcome.summary.shoots_at_risk
+    {
         clauses
             .add(Topic::Effect, [format!("the change puts {} at risk", pluralize(count, "Shoot"))]);
     }

@@ -35,7 +35,8 @@ pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses:
         } else {
             wordings = wordings.or_any(word_gaps(summary, gaps));
         }
-        clauses.insert(Clause { topic: select_topic(gaps[0].kind), wordings, names_edit });
+        let topic = select_topic(gaps[0].kind);
+        clauses.insert(Clause { reach: topic.reach(), topic, wordings, names_edit });
     }
 }
 

@@ -7,7 +7,7 @@ use cpcap_compare::verdict::{Category, EditKey};
 use cpcap_linter::rules::find_diagnostic_kind;
 
 use super::CheckOutcome;
-use super::clause::{Clause, ClauseKind, Lead, Topic};
+use super::clause::{Clause, ClauseKind, Lead, Reach, Topic};
 use super::finding_clauses::list_clauses;
 use super::routine_clauses::{add_routine_edits, describe_routine_edits};
 use crate::views::diff::{ReportEntry, ReportStatus, describe_gaps};
@@ -46,17 +46,25 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
         let listed = others.iter().filter(|clause| clause.topic != Topic::AllClear);
         listed.filter(|clause| clause.topic.kind() == kind).count()
     };
-    let is_counted = |entry: &&ReportEntry| {
-        // A hazard has a clause of its own.
-        let kind = entry.edits.first().and_then(EditKey::rule).map(find_diagnostic_kind);
-        entry.section == Category::Warning && kind != Some(DiagnosticKind::Hazard)
-    };
-    let warnings = outcome.entries.iter().filter(is_counted).count();
+    let warnings = list_warning_kinds(outcome.entries);
+    let mistakes = warnings.iter().filter(|kind| matches!(kind, Some(DiagnosticKind::Mistake(_))));
+    let mistakes = mistakes.count();
+    let warnings = warnings.len();
+    let is_mistake = |clause: &Clause| clause.topic == Topic::Mistake;
     let counts = match first.topic.kind() {
+        // An expected rollout must not make the mistakes behind it look routine.
+        ClauseKind::Finding
+            if first.reach == Reach::RunningShoots && others.iter().any(is_mistake) =>
+        {
+            vec![
+                (mistakes.max(1), "likely mistake", ""),
+                (count(ClauseKind::Finding) - 1 + warnings - mistakes, "more finding", ""),
+                (count(ClauseKind::Gap), "thing", " not checked"),
+            ]
+        }
         ClauseKind::Finding => {
             // The clause about a mistake replaces one of the warnings.
-            let mut clauses = others.iter().chain([first]);
-            let has_mistake = clauses.any(|clause| clause.topic == Topic::Mistake);
+            let has_mistake = others.iter().chain([first]).any(is_mistake);
             let findings = count(ClauseKind::Finding) + warnings.saturating_sub(has_mistake.into());
             vec![(findings, "more finding", ""), (count(ClauseKind::Gap), "thing", " not checked")]
         }
@@ -83,4 +91,14 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
         if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }
     };
     vec![format(full), format(brief)]
+}
+
+/// Returns the kind of each warning, if it has a rule. A hazard is left to its own clause.
+fn list_warning_kinds(entries: &[ReportEntry]) -> Vec<Option<DiagnosticKind>> {
+    entries
+        .iter()
+        .filter(|entry| entry.section == Category::Warning)
+        .map(|entry| entry.edits.first().and_then(EditKey::rule).map(find_diagnostic_kind))
+        .filter(|kind| *kind != Some(DiagnosticKind::Hazard))
+        .collect()
 }

@@ -81,9 +81,8 @@ pub(crate) fn list_shoot_names(names: &[String]) -> String {
     let count = pluralize(names.len(), "Shoot");
     match collect_distinct(names.iter()).as_slice() {
         distinct if distinct.is_empty() || distinct.len() > MAX_NAMED_SHOOTS => count,
-        distinct if distinct.len() < names.len() => {
-            format!("{count} named {}", join_with_and(distinct))
-        }
+        [name] if names.len() > 1 => format!("{count} named {name}"),
+        distinct if distinct.len() < names.len() => count,
         distinct => join_with_and(distinct),
     }
 }

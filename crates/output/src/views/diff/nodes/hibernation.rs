@@ -9,7 +9,7 @@ use super::NodeEntry;
 use super::effects::describe_recurrence;
 use crate::views::diff::context::ReportContext;
 use crate::views::diff::messages::object_name;
-use crate::views::diff::{EntryMarker, ReportEntry};
+use crate::views::diff::{DetailLabel, EntryMarker, ReportEntry};
 
 /// Describes the same hibernation of one or more Shoots.
 pub(super) fn describe_hibernation<'a>(
@@ -51,11 +51,11 @@ pub(super) fn describe_hibernation<'a>(
     if matches!(change.kind, HibernationKind::Now | HibernationKind::Scheduled { .. }) {
         entry.marker = EntryMarker::Removed;
     }
-    entry.add_detail("wakes", describe_wake_up(change));
+    entry.add_detail(DetailLabel::Wakes, describe_wake_up(change));
     let is_misleading = matches!(change.kind, HibernationKind::Scheduled { .. })
         && group.iter().any(|item| item.change.is_marked_disabled);
     let note = "`enabled: false` does not turn the schedules off";
-    entry.add_detail("note", is_misleading.then(|| note.to_owned()));
+    entry.add_detail(DetailLabel::Note, is_misleading.then(|| note.to_owned()));
     if group.len() > 1 {
         let affected: Vec<_> = group.iter().map(|item| item.shoot.affected()).collect();
         entry.add_affected(&affected, context.sources, context.expand);

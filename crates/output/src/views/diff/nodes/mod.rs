@@ -20,7 +20,7 @@ use super::affected::AffectedShoot;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_name;
-use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
+use super::{DetailLabel, EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 
 use causes::describe_cause;
 use effects::{
@@ -80,8 +80,8 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
         NodeStep::Action(pool) => {
             let action = describe_action(pool.change, pool.change.nodes);
             let mut described = describe_pool(context, pool, action, pool.change.action_causes());
-            described.entry.add_detail("note", explain_action(pool));
-            described.entry.add_detail("surge", describe_shortfall(&[pool]));
+            described.entry.add_detail(DetailLabel::Note, explain_action(pool));
+            described.entry.add_detail(DetailLabel::Surge, describe_shortfall(&[pool]));
             described
         }
         NodeStep::Resize(pool) => {
@@ -134,7 +134,7 @@ fn allow_merging(
 ) -> ReportEntry {
     ReportEntry {
         edits: vec![key],
-        subject: Some(EntrySubject::new(shoot.item)),
+        subject: Some(EntrySubject::new(shoot.item.subject())),
         affected: AffectedShoot::list(&[shoot.affected()], context.sources),
         merged_text: Some(text),
         ..entry
@@ -192,8 +192,8 @@ fn describe_fleet<'a>(
         details: list_causes(context, causes),
         ..ReportEntry::new(Category::Nodes, heading, text)
     };
-    entry.add_detail("note", explain_action(first));
-    entry.add_detail("surge", describe_shortfall(pools));
+    entry.add_detail(DetailLabel::Note, explain_action(first));
+    entry.add_detail(DetailLabel::Surge, describe_shortfall(pools));
     let affected: Vec<_> = pools.iter().map(|pool| pool.affected_pool()).collect();
     entry.add_affected(&affected, context.sources, context.expand);
     let cause = &first.change.causes[0];
@@ -218,7 +218,7 @@ fn list_causes<'a>(
         _ => MAX_CAUSES,
     };
     let describe = |(cause, pool): &(&NodeCause, PlannedPool<'_>)| EntryDetail {
-        label: "cause",
+        label: Some(DetailLabel::Cause),
         text: describe_cause(cause, *pool),
         location: context.location(Some(cause.place)),
         restates_edit: matches!(

@@ -17,7 +17,7 @@ use super::{NodeEntry, describe_fleet};
 use crate::views::diff::context::ReportContext;
 use crate::views::diff::messages::object_name;
 use crate::views::diff::risks::describe_acceptance;
-use crate::views::diff::{EntryMarker, ReportEntry};
+use crate::views::diff::{DetailLabel, EntryMarker, ReportEntry};
 
 pub(in crate::views::diff) fn describe_risk<'a>(
     context: ReportContext<'_>,
@@ -29,8 +29,8 @@ pub(in crate::views::diff) fn describe_risk<'a>(
     let kind = assessed.risk.kind();
     entry.section = category;
     entry.marker = EntryMarker::Warning;
-    entry.add_detail("risk", Some(kind.code().to_owned()));
-    entry.add_detail("accepted", describe_acceptance(context, kind, &assessed.decision));
+    entry.add_detail(DetailLabel::Risk, Some(kind.code().to_owned()));
+    entry.add_detail(DetailLabel::Accepted, describe_acceptance(context, kind, &assessed.decision));
     described
 }
 
@@ -157,7 +157,7 @@ fn describe_effect<'a>(
             let text =
                 format!("the API server rejects the deletion of {}: {reason}", name_all(shoots));
             let mut described = summarize(shoots[0], shoots[0].place, "", text);
-            described.entry.add_detail("help", Some(help.to_owned()));
+            described.entry.add_detail(DetailLabel::Help, Some(help.to_owned()));
             described
         }
         NodeRisk::ImageRollback(rollback, pools) => {
@@ -172,7 +172,7 @@ fn describe_effect<'a>(
             let place = cause.map_or(change.place, |cause| cause.place);
             let mut described = summarize(shoot, place, &change.name, text);
             let help = format!("set the version to {running}");
-            described.entry.add_detail("help", Some(help));
+            described.entry.add_detail(DetailLabel::Help, Some(help));
             described
         }
         NodeRisk::Handover(shoots) => {
@@ -183,7 +183,7 @@ fn describe_effect<'a>(
             if shoots.len() > 1 {
                 entry.add_affected(&assessed.pools, context.sources, context.expand);
             }
-            entry.add_detail("help", Some(HANDOVER_HELP.to_owned()));
+            entry.add_detail(DetailLabel::Help, Some(HANDOVER_HELP.to_owned()));
             described
         }
         NodeRisk::RenamedShoot { deleted, created } => {
