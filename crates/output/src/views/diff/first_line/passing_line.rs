@@ -51,11 +51,10 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
     let mistakes = mistakes.count();
     let warnings = warnings.len();
     let is_mistake = |clause: &Clause| clause.topic == Topic::Mistake;
+    // An expected rollout must not make the mistakes behind it look routine.
+    let counts_mistakes = first.reach == Reach::RunningShoots && others.iter().any(is_mistake);
     let counts = match first.topic.kind() {
-        // An expected rollout must not make the mistakes behind it look routine.
-        ClauseKind::Finding
-            if first.reach == Reach::RunningShoots && others.iter().any(is_mistake) =>
-        {
+        ClauseKind::Finding if counts_mistakes => {
             vec![
                 (mistakes.max(1), "likely mistake", ""),
                 (count(ClauseKind::Finding) - 1 + warnings - mistakes, "more finding", ""),
@@ -81,6 +80,7 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
         }
     };
     let total: usize = counts.iter().map(|(count, ..)| count).sum();
+    let (leading, noun, _) = counts[0];
     let full = counts.into_iter().filter(|(count, ..)| *count > 0);
     let full = full.map(|(count, noun, suffix)| pluralize(count, noun) + suffix).collect();
     let brief = Vec::from_iter((total > 0).then(|| format!("{total} more")));
@@ -90,7 +90,12 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
         parts.extend(scope.map(|name| format!("only {name} was checked")));
         if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }
     };
-    vec![format(full), format(brief)]
+    let mut endings = vec![format(full)];
+    if counts_mistakes && total > leading {
+        endings.push(format(vec![pluralize(leading, noun), format!("{} more", total - leading)]));
+    }
+    endings.push(format(brief));
+    endings
 }
 
 /// Returns the kind of each warning, if it has a rule. A hazard is left to its own clause.
