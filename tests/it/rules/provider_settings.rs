@@ -222,21 +222,46 @@ fn settings_must_refer_to_profile_entries() {
 }
 
 #[test]
-fn a_pattern_of_floating_pools_is_a_regular_expression() {
-    let found = |name: &str| {
-        let settings = OPENSTACK.replace("{name: f}", &format!("{{name: f}}, {{name: '{name}'}}"))
+fn only_a_subnet_name_is_a_regular_expression() {
+    let check = |pool: &str| {
+        let settings = OPENSTACK.replace("{name: f}", &format!("{{name: f}}, {{{pool}}}"))
             + "    keystoneURL: u\n";
         lines(&found("openstack", &settings))
     };
+    let finding = |field: &str| {
+        [format!(
+            "provider/malformed-pattern spec.providerConfig.constraints.floatingPools[1].{field}"
+        )]
+    };
+    for right in ["a(b", "*", "fp-*", "*-fp", "fp.*", "Ext Net (a+b)"] {
+        assert_eq!(check(&format!("name: '{right}'")), [""; 0], "{right}");
+    }
+    for wrong in [
+        "~^a(b|c)$",
+        "~.*",
+        "~a(b",
+        "~*",
+        "^fp",
+        "a|b",
+        "fp-.*",
+        ".*",
+        "a*b",
+        "*a*",
+        "fp-[ab]",
+        "f?",
+    ] {
+        assert_eq!(check(&format!("name: '{wrong}'")), finding("name"), "{wrong}");
+    }
     for right in ["~^a(b|c)$", "a(b", "*", "fp-*", "~.*"] {
-        assert_eq!(found(right), [""; 0], "{right}");
+        assert_eq!(
+            check(&format!("name: g, defaultFloatingSubnet: '{right}'")),
+            [""; 0],
+            "{right}"
+        );
     }
     for wrong in ["~a(b", "~*", "~[a", "~a)b", r"~a\"] {
-        assert_eq!(
-            found(wrong),
-            ["provider/malformed-pattern spec.providerConfig.constraints.floatingPools[1].name"],
-            "{wrong}"
-        );
+        let found = check(&format!("name: g, defaultFloatingSubnet: '{wrong}'"));
+        assert_eq!(found, finding("defaultFloatingSubnet"), "{wrong}");
     }
 }
 

@@ -72,6 +72,10 @@ pub(in crate::rules) fn report_value(
         );
         return view.label_in_profile(report(error, &problem).help(help), span, ALLOWED_LABEL);
     }
+    if allowed.is_empty() {
+        let help = describe_missing_entry(error, noun, &region);
+        return view.label_in_profile(report(error, &problem).help(help), span, ALLOWED_LABEL);
+    }
     // A pattern is not a value that a Shoot could use.
     let names = || allowed.iter().copied().filter(|name| !name.contains('*'));
     let near = messages::did_you_mean(messages::closest_matches(error.value, names()));
@@ -87,11 +91,12 @@ pub(in crate::rules) fn report_missing_policy(
     span: Span,
 ) -> FindingBuilder {
     let problem = format!("the server group of {} has no policy", view.describe_pool(error));
-    view.label_in_profile(
-        report(error, &problem).help(describe_allowed(allowed)),
-        span,
-        ALLOWED_LABEL,
-    )
+    let help = if allowed.is_empty() {
+        describe_missing_entry(error, "server group policy", "")
+    } else {
+        describe_allowed(allowed)
+    };
+    view.label_in_profile(report(error, &problem).help(help), span, ALLOWED_LABEL)
 }
 
 pub(in crate::rules) fn report_removed_image(
@@ -122,17 +127,15 @@ fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
     )
 }
 
+/// Advises on a profile that allows no value. Each of these fields is required, and only a server
+/// group can be left out as a whole.
+fn describe_missing_entry(error: &ShootError<'_>, noun: &str, region: &str) -> String {
+    let help = format!("the profile has no {noun}{region}; add one to its `providerConfig`");
+    if error.path.last_name() == "policy" { help + ", or remove `serverGroup`" } else { help }
+}
+
 fn describe_allowed(allowed: &[&str]) -> String {
-    if allowed.is_empty() {
-        "remove the value, or allow it in the profile's `providerConfig`".to_owned()
-    } else {
-        let mut seen = HashSet::new();
-        format!(
-            "`providerConfig` allows {}",
-            messages::quoted_short_list(
-                allowed.iter().copied().filter(|name| seen.insert(*name)),
-                NAMED
-            )
-        )
-    }
+    let mut seen = HashSet::new();
+    let distinct = allowed.iter().copied().filter(|name| seen.insert(*name));
+    format!("`providerConfig` allows {}", messages::quoted_short_list(distinct, NAMED))
 }
