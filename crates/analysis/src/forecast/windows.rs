@@ -156,6 +156,18 @@ impl<'a> Forecaster<'_, 'a> {
         timeline.into_iter().map(admit).collect()
     }
 
+    /// The window just after `date`, for the versions that `previous` leaves a Shoot with.
+    pub fn forecast_later_window(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+        previous: &ForecastWindow<'a>,
+        date: Time,
+    ) -> ForecastWindow<'a> {
+        let simulated = self.plan_window(previous.resulting_cluster(), Some(date));
+        let rejections = UpdateSimulator::new(self, subject).check_window(&simulated);
+        ForecastWindow { simulated, rejections }
+    }
+
     /// Plans the window just after `date`, or the next one.
     pub(super) fn plan_window(
         &self,

@@ -20,10 +20,9 @@ use cpcap_base::source::Span;
 use cpcap_gardener::maintenance::Maintenance;
 use cpcap_linter::lint::ValidatedProfiles;
 
-use super::expirations::explain_expirations;
 use super::{
-    DocumentLocation, FlavorNames, FleetSimulator, ForecastOptions, MaintainReport, ShootForecast,
-    VariantChange, VersionCalendar, build_calendar, profile,
+    DocumentLocation, Expiration, FlavorNames, FleetSimulator, ForecastOptions, MaintainReport,
+    ShootForecast, VariantChange, VersionCalendar, build_calendar, profile,
 };
 
 /// The forecast for the Shoots in the input, or for its profiles.
@@ -53,8 +52,8 @@ pub struct SimulatedShoot<'v> {
     pub undefaulted: Vec<(Span, FieldPath)>,
     pub flavor_names: Arc<FlavorNames<'v>>,
     pub variant_changes: Vec<VariantChange>,
-    /// The first date on which one of its resulting versions expires. A timeline has none.
-    pub next_expiration: Option<Time>,
+    /// The first expiration of one of its resulting versions. A timeline has none.
+    pub next_expiration: Option<Expiration>,
 }
 
 enum ShootResult<'v> {
@@ -136,12 +135,8 @@ fn simulate_group<'v, 'a>(
             return ShootResult::Unanswered(UnresolvedShoot::Unread(object, path));
         }
         let admitted = profile.stored(&written);
-        let (mut forecast, unsuitable) =
+        let (forecast, unsuitable, next_expiration) =
             simulator.forecast_with_remarks(item, &admitted.shoot, profile);
-        let next_expiration = match options.until {
-            None => explain_expirations(&mut forecast, &profile.offer),
-            Some(_) => None,
-        };
         let forecast = ShootForecast {
             profile: objects.name(),
             profile_place: DocumentLocation::of(objects.item, snapshot.sources),

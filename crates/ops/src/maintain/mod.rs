@@ -5,7 +5,7 @@ mod admission;
 mod artifact;
 mod calendar;
 mod cleanup;
-pub(super) mod expirations;
+mod expirations;
 mod flavor_names;
 mod fleet;
 mod node_totals;
@@ -36,6 +36,7 @@ pub use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
 pub use cleanup::{SettingChange, WindowCleanup, list_cleanups};
+pub(crate) use expirations::Expiration;
 pub use flavor_names::FlavorNames;
 pub use fleet::{
     MaintenanceForecast, SimulatedShoot, build_calendars, simulate_profiles, simulate_shoots,

@@ -47,20 +47,7 @@ pub(super) fn report_shoot<'v>(
     options: ForecastOptions,
     sources: &'v Sources,
 ) -> ShootForecast<'v> {
-    let maintenance = &profile.maintenance;
     let cluster = Cluster::new(shoot);
-    let reporter = WindowReporter { maintenance, profile, shoot, explain: options.explain };
-    let report_window = |window: &ForecastWindow<'v>| {
-        let mut simulated = window.simulated.clone();
-        for (pool, named) in simulated.cluster.pools.iter_mut().zip(&cluster.pools) {
-            pool.name = named.name;
-        }
-        let mut report = reporter.report_window(&simulated);
-        if !window.rejections.is_empty() {
-            reject_window(&mut report, &window.rejections, &cluster, options.explain);
-        }
-        report
-    };
     let meta = &item.object.meta;
     ShootForecast {
         namespace: Some(*meta.namespace).filter(|namespace| !namespace.is_empty()),
@@ -72,11 +59,34 @@ pub(super) fn report_shoot<'v>(
             machine_image_version: cluster.auto_update.images,
         },
         windows_are: options.mode(),
-        windows: windows.iter().map(report_window).collect(),
+        windows: windows
+            .iter()
+            .map(|window| report_window(shoot, &cluster, window, profile, options.explain))
+            .collect(),
         profile_place: DocumentLocation::of(profile.usable.item, sources),
         has_pools: !cluster.pools.is_empty(),
         later,
     }
+}
+
+/// `cluster` has the names of the Shoot's pools.
+pub(super) fn report_window<'v>(
+    shoot: &Shoot<'v>,
+    cluster: &Cluster<'v>,
+    window: &ForecastWindow<'v>,
+    profile: &'v PreparedProfile<'v>,
+    explain: bool,
+) -> WindowForecast<'v> {
+    let reporter = WindowReporter { maintenance: &profile.maintenance, profile, shoot, explain };
+    let mut simulated = window.simulated.clone();
+    for (pool, named) in simulated.cluster.pools.iter_mut().zip(&cluster.pools) {
+        pool.name = named.name;
+    }
+    let mut report = reporter.report_window(&simulated);
+    if !window.rejections.is_empty() {
+        reject_window(&mut report, &window.rejections, cluster, explain);
+    }
+    report
 }
 
 /// Converts simulated windows into report entries.

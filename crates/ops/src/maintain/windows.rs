@@ -13,8 +13,9 @@ use cpcap_base::model::time::Time;
 use cpcap_base::source::Sources;
 
 use crate::maintain::cleanup::explain_cleanups;
+use crate::maintain::expirations::{Expiration, explain_expirations, list_expirations};
 use crate::maintain::nodes::explain_node_effects;
-use crate::maintain::shoot::report_shoot;
+use crate::maintain::shoot::{report_shoot, report_window};
 use crate::maintain::variants::{UnsuitableUpdates, explain_unsuitable_updates};
 use crate::maintain::{ForecastOptions, ShootForecast, SimulationMode};
 
@@ -25,6 +26,8 @@ type SharedWindows<'v> = (Arc<[ForecastWindow<'v>]>, Option<Time>);
 struct ProfileForecasts<'v> {
     forecaster: Forecaster<'v, 'v>,
     windows: Memo<Vec<u8>, SharedWindows<'v>>,
+    /// By row of the last window.
+    expirations: Memo<Vec<u8>, Vec<Option<Expiration>>>,
 }
 
 /// Simulates the maintenance of many Shoots. Equivalent ones share their windows.
@@ -39,13 +42,14 @@ impl<'v> FleetSimulator<'v> {
         Self { options, sources, profiles: BTreeMap::new() }
     }
 
-    /// Also returns the updates that do not suit the hardware of a pool.
+    /// Also returns the updates that do not suit the hardware of a pool, and the first expiration
+    /// after the windows. A timeline has none.
     pub(crate) fn forecast_with_remarks(
         &mut self,
         item: &'v DecodedObject<'v>,
         shoot: &Shoot<'v>,
         profile: &'v PreparedProfile<'v>,
-    ) -> (ShootForecast<'v>, UnsuitableUpdates) {
+    ) -> (ShootForecast<'v>, UnsuitableUpdates, Option<Expiration>) {
         let options = self.options;
         let range = (options.start, options.until.unwrap_or(options.start));
         let prepare = || ProfileForecasts {
@@ -56,11 +60,13 @@ impl<'v> FleetSimulator<'v> {
                 range,
             ),
             windows: Memo::default(),
+            expirations: Memo::default(),
         };
         let forecasts =
             self.profiles.entry(profile.usable.item.object_id()).or_insert_with(prepare);
         let subject = ForecastSubject { item, shoot };
-        let (windows, later) = forecasts.windows.get_or_compute(equivalence_key(item), || {
+        let key = equivalence_key(item);
+        let (windows, later) = forecasts.windows.get_or_compute(key.clone(), || {
             let windows = select_windows(&forecasts.forecaster, subject, options);
             let later = windows.last().and_then(|last| last.find_next_event(&profile.maintenance));
             (windows, later)
@@ -74,7 +80,20 @@ impl<'v> FleetSimulator<'v> {
         );
         explain_node_effects(&mut forecast, item, shoot);
         explain_cleanups(&mut forecast, item);
-        (forecast, unsuitable)
+        let mut expiration = None;
+        if options.until.is_none()
+            && let Some((report, last)) = forecast.windows.last_mut().zip(windows.last())
+        {
+            let forecast_after = |date| {
+                let window = forecasts.forecaster.forecast_later_window(subject, last, date);
+                report_window(shoot, &subject.cluster(), &window, profile, false)
+            };
+            let expirations = forecasts
+                .expirations
+                .get_or_compute(key, || list_expirations(report, &profile.offer, &forecast_after));
+            expiration = explain_expirations(report, &expirations);
+        }
+        (forecast, unsuitable, expiration)
     }
 }
 

@@ -12,7 +12,6 @@ use cpcap_base::revisions::Revisions;
 use cpcap_gardener::maintenance::just_after;
 
 use super::{AffectedShoots, Retirement};
-use crate::maintain::expirations::explain_expirations;
 use crate::maintain::{
     FleetSimulator, ForecastOptions, ShootForecast, UnbootableTarget, UpdateOutcome,
     VersionComponent, VersionForecast, WindowForecast,
@@ -108,11 +107,8 @@ impl AffectedShoots<'_, '_> {
                 let forecasts = group.iter().map(|shoot| {
                     // The stored Shoot was defaulted before the edit.
                     let stored = prepared.old.stored(&Shoot::read(shoot.item.cursor())).shoot;
-                    let (mut maintenance, unsuitable) =
+                    let (maintenance, unsuitable, _) =
                         simulator.forecast_with_remarks(shoot.item, &stored, &prepared.new);
-                    if plan.until.is_none() {
-                        explain_expirations(&mut maintenance, &prepared.new.offer);
-                    }
                     Some(UserForecast {
                         item: shoot.item,
                         control_plane: shoot.control_plane,

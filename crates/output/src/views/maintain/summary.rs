@@ -33,7 +33,7 @@ pub struct MaintenanceSummary<'a> {
     shoots: ShootCounts,
     /// Failures, then forced updates, then automatic updates, each ordered by date and size.
     groups: Vec<UpdateGroup<'a>>,
-    /// The first forced update after these windows. Omitted for a timeline, or if no version expires.
+    /// The first expiration after these windows. Omitted for a timeline, or if no version expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     next_expiration: Option<NextExpiration>,
     /// The nodes that the updates drain, by date.
@@ -72,20 +72,40 @@ struct NextExpiration {
     date: Time,
     /// The affected Shoots, as `NAMESPACE/NAME`.
     shoots: Vec<String>,
+    /// Those of them whose maintenance then fails. Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    failing: Vec<String>,
 }
 
 impl NextExpiration {
     fn find(forecast: &MaintenanceForecast<'_>) -> Option<Self> {
-        let date = forecast.shoots.iter().filter_map(|shoot| shoot.next_expiration).min()?;
-        let affected = forecast.shoots.iter().filter(|shoot| shoot.next_expiration == Some(date));
-        Some(Self { date, shoots: affected.map(|shoot| shoot.item.object.qualified()).collect() })
+        let expirations =
+            forecast.shoots.iter().filter_map(|shoot| Some((shoot.item, shoot.next_expiration?)));
+        let date = expirations.clone().map(|(_, expiration)| expiration.date).min()?;
+        let mut next = Self { date, shoots: Vec::new(), failing: Vec::new() };
+        for (item, expiration) in expirations.filter(|(_, expiration)| expiration.date == date) {
+            next.shoots.push(item.object.qualified());
+            if expiration.fails {
+                next.failing.push(item.object.qualified());
+            }
+        }
+        Some(next)
     }
 
     fn describe(&self) -> String {
+        let mut effects = Vec::new();
+        if !self.failing.is_empty() {
+            let shoots = pluralize(self.failing.len(), "Shoot");
+            effects.push(format!("makes maintenance fail for {shoots}"));
+        }
+        let updated = self.shoots.len() - self.failing.len();
+        if updated > 0 {
+            effects.push(format!("forces an update of {}", pluralize(updated, "Shoot")));
+        }
         format!(
-            "The next expiration, on {}, forces an update of {} (--until shows later windows)",
+            "The next expiration, on {}, {} (--until shows later windows)",
             format_date(self.date),
-            pluralize(self.shoots.len(), "Shoot")
+            effects.join(" and ")
         )
     }
 }
