@@ -185,11 +185,13 @@ pub(crate) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueErro
     Ok((name.to_owned(), value))
 }
 
-/// Parses one value of a capability, `NAME=VALUE`.
-pub fn parse_capability_value(text: &str) -> Result<(String, String), ValueError> {
-    let parts = text.split_once('=').filter(|(name, value)| !name.is_empty() && !value.is_empty());
-    let (name, value) = parts.ok_or(ValueError::expected("NAME=VALUE, such as generation=gen1"))?;
-    Ok((name.to_owned(), value.to_owned()))
+/// Accepts the name of a flavor, or `NAME=VALUE`.
+pub fn parse_flavor(text: &str) -> Result<String, ValueError> {
+    let text = text.trim();
+    if text.split('=').any(str::is_empty) {
+        return Err(ValueError::expected("a flavor such as 'amd64 gen1', or NAME=VALUE"));
+    }
+    Ok(text.to_owned())
 }
 
 /// Validates a `.gitignore` pattern.

@@ -28,6 +28,9 @@ pub struct ChosenImage {
     pub flavor: String,
     /// The capability values that both the flavor and the machine type have.
     pub values: Vec<(String, String)>,
+    /// The words by which a name can refer to the flavor: its values of each capability, such as
+    /// `NVMe+SCSI` and `storage=NVMe+SCSI`.
+    words: Vec<String>,
     /// The values of the fields that name the provider image. Empty if it is not known.
     pub references: Vec<String>,
 }
@@ -36,6 +39,9 @@ pub struct ChosenImage {
 pub struct PoolChoice {
     pub pool: String,
     pub machine_type: String,
+    pub region: String,
+    /// The name and the version of its image, after defaulting.
+    pub version: Option<(String, String)>,
     /// `None` if the profile has no image for the pool.
     pub chosen: Option<ChosenImage>,
     /// The image of the version to which maintenance has probably updated a manifest.
@@ -123,10 +129,13 @@ fn list_pool_images<'a>(
             };
             let pool = (*worker.name).to_owned();
             let target = targets.get(&(item.object_id(), pool.clone()));
+            let version = worker.image.and_then(|image| Some((*image.name, (*image.version)?)));
             PoolChoice {
                 pool,
                 machine_type: (*worker.machine_type).to_owned(),
-                chosen: choose(worker.image.and_then(|image| *image.version)),
+                region: (*shoot.region).to_owned(),
+                version: version.map(|(image, version)| (image.to_owned(), version.to_owned())),
+                chosen: choose(version.map(|(_, version)| version)),
                 maintained: choose(target.map(String::as_str)),
             }
         });
@@ -154,9 +163,14 @@ fn choose_image<'t>(
         |index| machine.row.common(&version.flavors[index]),
     );
     let mut values = Vec::new();
+    let mut words = Vec::new();
     for capability in 0..layout.capabilities() {
         let name = layout.name(capability);
         values.extend(layout.values(&row, capability).into_iter().map(|value| (name, value)));
+        if let Some(index) = flavor {
+            let word = layout.values(&version.flavors[index], capability).join("+");
+            words.extend([format!("{name}={word}"), word]);
+        }
     }
     if matcher.vocabulary().is_empty() {
         values.push((ARCHITECTURE, pool.architecture));
@@ -170,6 +184,7 @@ fn choose_image<'t>(
             .into_iter()
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .collect(),
+        words,
         references: references
             .filter(|(_, name)| !name.is_empty())
             .map(|(_, name)| name.to_owned())

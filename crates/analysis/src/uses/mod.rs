@@ -7,6 +7,7 @@ pub mod in_use;
 mod keys;
 pub mod maintenance_targets;
 pub(crate) mod orphaned_shoots;
+mod pools;
 mod queries;
 pub mod required_fields;
 pub mod unchecked;

@@ -269,7 +269,7 @@ fn describe_users<'u>(
         filter: uses_view::UsageFilter::All,
         expand: false,
         images: None,
-        selects_pools: false,
+        searched_pools: None,
     };
     Some(escape_paragraph(&table.describe_usage(entry)))
 }

@@ -86,7 +86,7 @@ pub fn render_maintain_page(
             filter: UsageFilter::Used,
             expand: true,
             images: None,
-            selects_pools: false,
+            searched_pools: None,
         };
         let body = view.markdown().quiet(quiet).html();
         sections.push(PageSection::new("uses", "Usage", body));

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use cpcap_input::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
 use cpcap_input::settings::args::ReleaseArgs;
-use cpcap_input::values::parse_capability_value;
+use cpcap_input::values::parse_flavor;
 use cpcap_output::views::uses::UsageFilter;
 
 use crate::cli::shoot_selection::ShootArgs;
@@ -39,13 +39,14 @@ pub(in crate::cli) struct UsesArgs {
     /// Show only unused entries.
     #[arg(long, conflicts_with = "shoots", help_heading = "Filters")]
     pub unused: bool,
-    /// Show only the pools whose flavor has a capability value.
+    /// List the pools that get a flavor, given its name or NAME=VALUE.
     ///
-    /// The flavor is the one that Gardener chooses for the pool, in its region and its project's
-    /// profile, and the machine type must have the value too. With several values, all must apply.
-    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_capability_value, value_delimiter = ',', conflicts_with = "unused", help_heading = "Filters")]
-    pub flavor: Vec<(String, String)>,
-    /// Show only the pools that run a provider image, such as an AMI.
+    /// Takes a name as cpcap prints it, such as `amd64 gen1`, or NAME=VALUE, which the machine type
+    /// must have too. The flavor is the one that Gardener chooses for the pool, in its region and its
+    /// project's profile. With several values, all must apply.
+    #[arg(long, value_name = "FLAVOR", value_parser = parse_flavor, value_delimiter = ',', conflicts_with = "unused", help_heading = "Filters")]
+    pub flavor: Vec<String>,
+    /// List the pools that get a provider image, such as an AMI.
     #[arg(long, value_name = "GLOB", conflicts_with = "unused", help_heading = "Filters")]
     pub provider_image: Option<String>,
 

@@ -7,7 +7,7 @@ use std::io;
 
 use cpcap_analysis::landscape::DecodedObject;
 use cpcap_analysis::pool_images::PoolImages;
-use cpcap_analysis::pool_images::filter::{PoolFilter, UndecidedPools};
+use cpcap_analysis::pool_images::filter::{PoolFilter, PoolSelection};
 use cpcap_analysis::resolution::effective_profile::first_unreadable_field;
 use cpcap_analysis::resolution::references::shoots_near;
 use cpcap_analysis::uses::{ProfileUses, UsageIndex};
@@ -45,7 +45,7 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
     let parse = |text| NamePattern::new(text).map(|pattern| (text, pattern));
     let provider_image = args.provider_image.as_deref().map(parse).transpose();
     let provider_image = provider_image.map_err(|error| CliError::usage(error.to_string()))?;
-    let filter = PoolFilter { values: &args.flavor, provider_image };
+    let filter = PoolFilter { flavors: &args.flavor, provider_image };
     // One landscape may lack what another has, so only a name that all of them lack is an error.
     let mut unknown_name = None;
     let mut is_known = false;
@@ -98,26 +98,23 @@ fn show_uses(
     }
     let has_results = uses.profiles.iter().any(|profile| profile.asked);
     if has_results {
-        let shoots = list_shoots(&uses);
-        let images = if filter.is_empty() {
-            PoolImages::new(snapshot, &shoots, loaded.settings.now)
+        let now = loaded.settings.now;
+        let (images, searched_pools) = if filter.is_empty() {
+            (PoolImages::new(snapshot, &list_shoots(&uses), now), None)
         } else {
-            let images = PoolImages::with_maintenance(snapshot, &shoots, loaded.settings.now);
-            warn_about_undecided(&filter.apply(&mut uses, &images), args.expand, io);
-            images
+            let selection = filter.apply(&mut uses, snapshot, now);
+            warn_about_undecided(&selection, args.expand, io);
+            (selection.images, Some(selection.searched))
         };
-        print_uses(
-            args,
-            UsesView {
-                uses: &uses,
-                sources,
-                filter: args.filter(),
-                expand: args.expand,
-                images: Some(&images),
-                selects_pools: !filter.is_empty(),
-            },
-            io,
-        )?;
+        let view = UsesView {
+            uses: &uses,
+            sources,
+            filter: args.filter(),
+            expand: args.expand,
+            images: Some(&images),
+            searched_pools,
+        };
+        print_uses(args, view, io)?;
     } else if loaded.failures.is_empty() && !has_selection {
         io.complain(if args.shoots.is_set() {
             "the input has no profile that the selected Shoots use"
@@ -144,7 +141,7 @@ fn list_shoots<'a>(uses: &UsageIndex<'a>) -> Vec<&'a DecodedObject<'a>> {
         .collect()
 }
 
-fn warn_about_undecided(pools: &UndecidedPools, expand: bool, io: &mut Io<'_>) {
+fn warn_about_undecided(pools: &PoolSelection<'_>, expand: bool, io: &mut Io<'_>) {
     let reasons = [
         (&pools.unknown, "their image is not known"),
         (
@@ -221,6 +218,9 @@ fn drop_incomplete_results<'a>(uses: &mut UsageIndex<'a>, snapshot: &Snapshot<'a
 }
 
 fn print_uses(args: &UsesArgs, view: UsesView<'_>, io: &mut Io<'_>) -> io::Result<()> {
+    if view.searched_pools.is_some() && matches!(args.format, UsesFormat::Csv | UsesFormat::Json) {
+        io.complain(&format!("note: {}", uses::EARLIER_FLAVORS));
+    }
     let text = match args.format {
         UsesFormat::Table => io.render(view.text(), args.display.quiet, args.display.color),
         UsesFormat::Markdown => {

@@ -37,9 +37,6 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
                 ]);
             }
         }
-        if view.is_unmatched(profile) {
-            document.paragraph(0, messages::NO_MATCH);
-        }
         if !table.rows.is_empty() {
             document.push(DocumentBlock::Table(table));
         }

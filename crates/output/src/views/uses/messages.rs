@@ -20,8 +20,6 @@ const NAMED: usize = 3;
 pub(super) const CAVEAT: &str =
     "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
 
-pub(super) const NO_MATCH: &str = "No worker pool in the input runs the selected image.";
-
 /// Returns the noun for a kind of entry.
 pub(super) fn kind_noun(kind: EntryKind) -> &'static str {
     match kind {
@@ -117,14 +115,14 @@ pub(super) fn presence_note(presence: EntryPresence) -> Option<&'static str> {
 }
 
 /// Disambiguates objects with the same name by their file.
-struct ObjectNamer<'v> {
+pub(super) struct ObjectNamer<'v> {
     view: UsesView<'v>,
     /// The number of objects with each name.
     known: BTreeMap<String, usize>,
 }
 
 impl<'v> ObjectNamer<'v> {
-    fn new(view: UsesView<'v>, users: &[&'v DecodedObject<'v>]) -> Self {
+    pub(super) fn new(view: UsesView<'v>, users: &[&'v DecodedObject<'v>]) -> Self {
         let mut known = BTreeMap::new();
         let mut users = users.to_vec();
         users.dedup_by(|a, b| a.is_same_object(b));
@@ -135,7 +133,7 @@ impl<'v> ObjectNamer<'v> {
     }
 
     /// Returns an object's name, and its location if the name is not unique.
-    fn name_and_location(&self, user: &DecodedObject<'_>) -> (String, Option<String>) {
+    pub(super) fn name_and_location(&self, user: &DecodedObject<'_>) -> (String, Option<String>) {
         let name = user.object.qualified();
         let is_ambiguous = self.known.get(&name).is_some_and(|number| *number > 1);
         let place = is_ambiguous.then(|| {
@@ -218,10 +216,7 @@ pub(super) fn list_shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String
 
 /// Returns the worker pool that a use refers to.
 pub(super) fn pool_name<'t>(user: &EntryUser<'t>) -> Option<&'t str> {
-    match user.how {
-        UsageKind::Shoot { pool, .. } => pool.filter(|pool| !pool.is_empty()),
-        UsageKind::Child(_) => None,
-    }
+    user.pool().map(|(_, pool)| pool).filter(|pool| !pool.is_empty())
 }
 
 /// Returns whether the use is by the control plane rather than a pool.

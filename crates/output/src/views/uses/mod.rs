@@ -4,10 +4,11 @@ mod csv;
 mod json;
 mod markdown;
 mod messages;
+mod pools;
 mod text;
 
 use cpcap_analysis::pool_images::{ChosenImage, PoolImages};
-use cpcap_analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses, UsageIndex, UsageKind};
+use cpcap_analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses, UsageIndex};
 use cpcap_base::grouping::group_by_key;
 use cpcap_base::source::Sources;
 
@@ -16,6 +17,7 @@ use crate::profile_order::{Kinship, order_parents_first};
 
 pub use csv::csv;
 pub use json::{UsesReport, json};
+pub use pools::EARLIER_FLAVORS;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum UsageFilter {
@@ -34,14 +36,18 @@ pub struct UsesView<'v> {
     pub expand: bool,
     /// `None` if the images of the pools are not shown.
     pub images: Option<&'v PoolImages<'v>>,
-    /// Whether the users are only the pools that run some flavor or provider image.
-    pub selects_pools: bool,
+    /// If the users are only the pools that get some flavor or provider image, the number of pools
+    /// that were searched.
+    pub searched_pools: Option<usize>,
 }
 
 impl<'v> UsesView<'v> {
     /// Renders usage for a terminal.
     pub fn text(self) -> Document {
-        text::build_document(self)
+        match self.searched_pools {
+            Some(searched) => pools::build_document(self, searched),
+            None => text::build_document(self),
+        }
     }
 
     /// Describes the usage of one entry in a sentence.
@@ -50,19 +56,19 @@ impl<'v> UsesView<'v> {
     }
 
     pub fn markdown(self) -> Document {
-        markdown::build_document(self)
+        match self.searched_pools {
+            Some(searched) => pools::build_document(self, searched),
+            None => markdown::build_document(self),
+        }
     }
 
     /// Returns the image that a pool gets in the version `entry`.
     fn find_image(&self, entry: &EntryUsage<'v>, user: &EntryUser<'v>) -> Option<&'v ChosenImage> {
-        match user.how {
-            UsageKind::Shoot { pool: Some(pool), .. }
-                if entry.key.what == EntryKind::ImageVersion =>
-            {
-                self.images?.find(user.item, pool)?.chosen.as_ref()
-            }
-            _ => None,
+        let (shoot, pool) = user.pool()?;
+        if entry.key.what != EntryKind::ImageVersion {
+            return None;
         }
+        self.images?.find(shoot, pool)?.chosen.as_ref()
     }
 
     /// Groups the pools of an image version by flavor, unless that says nothing more than the version.
@@ -71,12 +77,7 @@ impl<'v> UsesView<'v> {
         let flavors = group_by_key(
             users.filter_map(|user| Some((self.find_image(entry, user)?.flavor.as_str(), *user))),
         );
-        if flavors.len() > 1 || self.selects_pools { flavors } else { Vec::new() }
-    }
-
-    /// Whether a filter for images has selected no pool of a profile.
-    fn is_unmatched(&self, profile: &'v ProfileUses<'v>) -> bool {
-        self.selects_pools && self.entries(profile).next().is_none()
+        if flavors.len() > 1 { flavors } else { Vec::new() }
     }
 
     /// Returns the requested profiles, excluding context.

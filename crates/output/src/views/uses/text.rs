@@ -18,9 +18,6 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
     for profile in view.ordered_profiles() {
         document.line([StyledText::new(messages::format_title(profile), TextStyle::BOLD)]);
         document.paragraph(2, messages::format_subtitle(profile, &view));
-        if view.is_unmatched(profile) {
-            document.paragraph(2, messages::NO_MATCH);
-        }
         write_used(profile, view, &mut document);
         write_unused(profile, view, &mut document);
         document.blank();
