@@ -188,7 +188,7 @@ fn style_classes(style: TextStyle) -> Option<String> {
 }
 
 /// Interns the strings, table rows and blocks of many documents, to keep embedded data small.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Serialize)]
 pub(crate) struct DocumentInterner {
     texts: ValueInterner<InternedText>,
     lines: ValueInterner<Vec<usize>>,
@@ -216,9 +216,11 @@ enum InternedBlock {
 }
 
 /// Assigns an index to each distinct value.
-#[derive(Debug)]
+#[derive(Debug, Serialize)]
+#[serde(transparent)]
 pub(crate) struct ValueInterner<T> {
     pub values: Vec<T>,
+    #[serde(skip)]
     indexes: BTreeMap<T, usize>,
 }
 
@@ -239,15 +241,6 @@ impl<T: Clone + Ord> ValueInterner<T> {
     }
 }
 
-/// The serializable contents of [`DocumentInterner`].
-#[derive(Debug, Default, Serialize)]
-pub(crate) struct InternedDocuments {
-    texts: Vec<InternedText>,
-    lines: Vec<Vec<usize>>,
-    blocks: Vec<InternedBlock>,
-    documents: Vec<Vec<usize>>,
-}
-
 impl DocumentInterner {
     /// Interns a document and returns its index.
     pub(crate) fn add(&mut self, document: &Document) -> usize {
@@ -258,15 +251,6 @@ impl DocumentInterner {
     /// Interns a span and returns its index.
     pub(crate) fn intern_span(&mut self, span: &StyledText) -> usize {
         self.intern_text(&span.text, span.style)
-    }
-
-    pub(crate) fn into_documents(self) -> InternedDocuments {
-        InternedDocuments {
-            texts: self.texts.values,
-            lines: self.lines.values,
-            blocks: self.blocks.values,
-            documents: self.documents.values,
-        }
     }
 
     fn intern_blocks(&mut self, blocks: &[DocumentBlock]) -> Vec<usize> {
@@ -379,7 +363,7 @@ mod tests {
         }));
         let mut shared = DocumentInterner::default();
         shared.add(&document);
-        let data = serde_json::to_value(shared.into_documents()).unwrap();
+        let data = serde_json::to_value(shared).unwrap();
         let texts = data["texts"].to_string();
         for text in ["term", "meaning", "heading", "remark", "column", "first", "between", "second"]
         {

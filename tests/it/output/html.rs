@@ -115,7 +115,7 @@ fn compare(page: &str, json: &Value, profile_table: usize, seen: &mut BTreeSet<(
     let table = &json["table"];
     let kind = table["kind"].as_str().unwrap();
     let (rows, classes) = read_rows(page, profile_table);
-    assert_cells_match(&rows, &data(page)["displayed"]["tables"][profile_table]["table"], table);
+    assert_cells_match(&rows, (&data(page), profile_table), table);
     seen.extend(classes.into_iter().map(|class| (kind.to_owned(), class.to_owned())));
 }
 
@@ -167,7 +167,7 @@ fn only_known_elements(page: &str) {
         "a", "b", "body", "br", "wbr", "caption", "code", "dd", "details", "div", "dl", "dt",
         "footer", "h1", "h2", "h3", "h4", "head", "header", "html", "li", "main", "meta", "nav",
         "p", "pre", "script", "section", "small", "span", "strong", "style", "summary", "table",
-        "tbody", "td", "tfoot", "th", "thead", "title", "tr", "ul",
+        "tbody", "td", "template", "tfoot", "th", "thead", "title", "tr", "ul",
     ];
     // The SVG elements of a calendar.
     let drawn = [
@@ -215,7 +215,7 @@ fn only_known_elements(page: &str) {
         "class",
         "colspan",
         "content",
-        "data-counts",
+        "data-file",
         "data-kind",
         "data-sheet",
         "href",
@@ -448,9 +448,10 @@ fn a_large_profile_has_a_small_page() {
         all.iter().map(|item| item[field].as_array().unwrap().len()).sum()
     };
     assert_eq!(names("rows", "machineTypes") * names("columns", "versions"), 60_016);
-    let reasons = &data["reasons"]["0"];
-    let lengths = ["machineGroups", "versionGroups", "artifacts"]
-        .map(|item| reasons[item].as_array().unwrap().len());
+    let panels = &data["profiles"][0]["panels"];
+    let scope = &panels["scopes"][0];
+    let lengths = [&scope["groups"], &scope["documents"][0], &panels["artifacts"]]
+        .map(|list| list.as_array().unwrap().len());
     assert_eq!(lengths, [242, 248, 248]);
     assert_eq!(page.matches("ami-0").count(), 62 * 4 * 4 * 20);
     let again = dir.run(&["table", "--format", "html", "large.yaml"]);
@@ -483,13 +484,16 @@ fn too_many_pairs_are_left_to_match() {
         dir.write("wild.json", profile.to_string());
         let ran = dir.run(&["table", "--format", "html", "wild.json"]);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
-        data(&ran.stdout)["reasons"]["0"].clone()
+        data(&ran.stdout)["profiles"][0]["panels"].clone()
     };
     let few = page(20, 20);
-    assert!(few["documents"].as_array().unwrap().len() > 20 && few["unexplained"].is_null());
+    assert!(
+        few["documents"].as_array().unwrap().len() > 20
+            && !few["notes"].to_string().contains("too many")
+    );
     let many = page(101, 100);
     assert_eq!(many["documents"].as_array().unwrap().len(), 0);
-    let reason = many["unexplained"].as_str().unwrap();
+    let reason = many["notes"][0].as_str().unwrap();
     assert!(reason.contains("10100 distinct combinations"), "{reason}");
 }
 
@@ -549,26 +553,24 @@ fn explanations_agree_with_match() {
     let dir = Dir::new();
     let profile = root().join("testdata/fixtures/match/rules.yaml");
     let profile = profile.to_str().unwrap();
-    let (page, json) = both(&dir, &[profile]);
+    let (page, _) = both(&dir, &[profile]);
     let data = data(&page);
-    let table = &json["tables"][0]["table"];
-    let reasons = &data["reasons"]["0"];
+    let entries = &data["profiles"][0]["entries"];
+    let panels = &data["profiles"][0]["panels"];
+    let scope = &panels["scopes"][0];
     let number = |value: &Value| usize::try_from(value.as_u64().unwrap()).unwrap();
+    let list_first = |axis: &str| -> Vec<&Value> {
+        let lines = data["sheets"][0]["layouts"][0][axis].as_array().unwrap();
+        lines.iter().map(|line| &entries[number(&line[0])]).collect()
+    };
     let squeezed = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut sentences = 0;
-    for (row, machines) in
-        table["rows"].as_array().unwrap().iter().zip(reasons["rows"].as_array().unwrap())
-    {
-        let machine_type = row["machineTypes"][0].as_str().unwrap();
-        // `match` prints no details for these.
-        if row["usable"] == false {
-            continue;
-        }
-        for (column, versions) in
-            table["columns"].as_array().unwrap().iter().zip(reasons["columns"].as_array().unwrap())
-        {
-            let image = column["image"].as_str().unwrap();
-            let version = column["versions"][0].as_str().unwrap();
+    // `match` prints no details for an unusable type.
+    for row in list_first("rows").into_iter().filter(|row| row["isUnusable"] != true) {
+        let group = &scope["groups"][number(&row["machine"])];
+        for column in list_first("columns") {
+            let [machine_type, image, version] = [&row["name"], &column["image"], &column["name"]]
+                .map(|name| name.as_str().unwrap());
             let args = [
                 "match",
                 "-p",
@@ -582,17 +584,16 @@ fn explanations_agree_with_match() {
                 "--explain",
             ];
             let explained = squeezed(&run_in(dir.path(), &args, "", &[]).stdout);
-            let group = number(&reasons["machineGroups"][number(&machines[0])]);
-            let group_of_version = number(&reasons["versionGroups"][number(&versions[0])]);
-            let document = number(&reasons["pairs"][group][group_of_version]);
-            for block in reasons["documents"][document].as_array().unwrap() {
-                let block = &reasons["blocks"][number(block)];
+            let document = number(&scope["documents"][number(group)][number(&column["version"])]);
+            // The browser tests compare the verdict, which comes first.
+            for block in &panels["documents"][document].as_array().unwrap()[1..] {
+                let block = &panels["blocks"][number(block)];
                 let Some(texts) = block["p"][1].as_array() else {
                     continue;
                 };
                 let text: String = texts
                     .iter()
-                    .map(|at| &reasons["texts"][number(at)])
+                    .map(|at| &panels["texts"][number(at)])
                     .map(|text| text.as_str().unwrap_or_else(|| text[0].as_str().unwrap()))
                     .collect();
                 // The default version depends on the query.

@@ -171,13 +171,16 @@ fn the_fleet_page_starts_with_the_summary_and_a_chart() {
         "aria-label=\"next window: 1 updated automatically; 2027-01-08: 2 force-updated; \
          2027-03-19: 1 force-updated\"",
         "<h3>Forced updates</h3>",
-        r#"<details class="shoot"><summary>"#,
+        r#"<details class="shoot" data-file="fleet.yaml"><summary>"#,
     ]
     .map(|part| page.find(part).unwrap_or_else(|| panic!("{part}: {}", text(&page))));
     assert!(positions.is_sorted(), "{positions:?}");
-    assert_eq!(page.matches(r#"<details class="shoot">"#).count(), 4);
+    assert_eq!(page.matches(r#"<details class="shoot" data-file="fleet.yaml">"#).count(), 4);
     let one = fleet_page("maintain --shoot garden-shop/web");
-    assert!(one.contains(r#"<details class="shoot" open>"#) && !one.contains(r#"id="summary""#));
+    assert!(
+        one.contains(r#"<details class="shoot" data-file="fleet.yaml" open>"#)
+            && !one.contains(r#"id="summary""#)
+    );
 }
 
 #[test]

@@ -2,17 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
+use cpcap_base::sanitize::escape_name;
+use serde_json::{Value, json};
 
 /// The flavor that a row names, and the text of its cells.
 pub(super) type ShownRow = (String, Vec<String>);
 
 /// Returns one key for each name in a row or column.
 fn list_keys(line: &Value) -> Vec<String> {
-    let group = format!("{} {}", line["image"], line["region"]);
+    let display = |name: &Value| name.as_str().map(|name| escape_name(name).into_owned());
+    let group = format!("{:?} {}", display(&line["image"]), line["region"]);
     let lists = ["machineTypes", "names", "versions", "zones", "regions"];
     match lists.iter().find_map(|key| line[key].as_array()).filter(|names| !names.is_empty()) {
-        Some(names) => names.iter().map(|name| format!("{group} {name}")).collect(),
+        Some(names) => names.iter().map(|name| format!("{group} {:?}", display(name))).collect(),
         None => vec![group],
     }
 }
@@ -70,10 +72,31 @@ fn is_same_cell(kind: &str, text: &str, cell: &Value) -> bool {
             .is_none_or(|name| name == "supported" || text.ends_with(name))
 }
 
-/// `displayed` is the embedded description of the `shown` rows.
+/// Describes the rows and columns of a page's compatibility table as the JSON output does.
+fn describe_layout(data: &Value, index: usize) -> Value {
+    let position = |value: &Value| usize::try_from(value.as_u64().unwrap()).unwrap();
+    let sheet = &data["sheets"][index];
+    let entries = &data["profiles"][position(&sheet["profile"])]["entries"];
+    let describe = |line: &Value| {
+        let members = line.as_array().unwrap().iter().map(|id| &entries[position(id)]);
+        let names = members.map(|entry| entry["name"].as_str().unwrap());
+        // The JSON does not number duplicates.
+        let names =
+            names.filter_map(|name| name.split(" #").next()).filter(|name| !name.is_empty());
+        json!({"image": entries[position(&line[0])]["image"], "names": Vec::from_iter(names)})
+    };
+    let list = |axis: &str| -> Vec<Value> {
+        sheet["layouts"][0][axis].as_array().unwrap().iter().map(describe).collect()
+    };
+    json!({"rows": list("rows"), "columns": list("columns")})
+}
+
+/// `shown` are the rows of the table at an index, on a page with this embedded data.
 #[track_caller]
-pub(super) fn assert_cells_match(shown: &[ShownRow], displayed: &Value, json: &Value) {
+pub(super) fn assert_cells_match(shown: &[ShownRow], (data, index): (&Value, usize), json: &Value) {
     let kind = json["kind"].as_str().unwrap();
+    let has_pairs = ["versions", "flavors", "images"].contains(&kind);
+    let displayed = &if has_pairs { describe_layout(data, index) } else { json.clone() };
     assert_eq!(shown.len(), displayed["rows"].as_array().unwrap().len());
     let on_page = locate_cells(displayed);
     let in_json = locate_cells(json);
@@ -85,7 +108,6 @@ pub(super) fn assert_cells_match(shown: &[ShownRow], displayed: &Value, json: &V
         let texts: Vec<&String> =
             on_page[key].iter().map(|&(row, column)| &shown[row].1[column]).collect();
         // The JSON compares only capabilities, but the API server also needs one architecture.
-        let has_pairs = ["versions", "flavors", "images"].contains(&kind);
         if has_pairs && json["rows"][positions[0].0]["architecture"].is_null() {
             assert!(texts.iter().all(|text| text.contains('✗')), "{kind} {key:?}: {texts:?}");
             continue;

@@ -1,11 +1,12 @@
 //! Builds the requested tables of a profile.
 
 use std::borrow::Cow;
+use std::collections::HashSet;
 
 use cpcap_analysis::messages::artifacts;
 use cpcap_analysis::profile_errors::ProfileErrors;
 use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
-use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::model::cloudprofile::{CloudProfile, Region};
 use cpcap_gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
 use cpcap_gardener::matching::{Matcher, NamePattern, regions_without_machine_type};
 use cpcap_gardener::provider::lookup::Catalog;
@@ -48,28 +49,44 @@ impl<'r, 't> TableRequest<'r, 't> {
             }
         }
         if patterns.is_empty() || !self.options.kind.is_compatibility() {
-            return vec![self.build_one(profile, &core)];
+            return vec![self.build_with_data(&|request| {
+                request.build_validated(&core, false, |core| {
+                    request.build_across_regions(profile, core)
+                })
+            })];
         }
-        let core = core.to_mut();
-        let mut tables = Vec::new();
-        for region in std::mem::take(core.regions.value.to_mut()) {
-            core.regions.value = vec![region].into();
-            tables.push(self.build_validated(core, true, |request, core| {
-                request.build_for_region(profile, core).map_err(TableError::Empty)
-            }));
-        }
-        tables
+        let build = |region| self.build_with_data(&|request| request.build_in(profile, region));
+        core.regions.iter().map(build).collect()
     }
 
-    /// Builds one table for all regions of `core`.
-    pub fn build_one(
+    /// Builds the compatibility table of one region, without [`ProfileTable::data`].
+    pub fn build_in(
         self,
         profile: &EffectiveProfile<'t>,
-        core: &CloudProfile<'t>,
+        region: &Region<'t>,
     ) -> Result<ProfileTable<'t>, TableFailure> {
-        self.build_validated(core, false, |request, core| {
-            request.build_across_regions(profile, core)
+        let mut core = profile.profile.clone();
+        core.regions.value = vec![region.clone()].into();
+        self.build_validated(&core, true, |core| {
+            self.build_for_region(profile, core).map_err(TableError::Empty)
         })
+    }
+
+    /// Adds what a page embeds to its table.
+    fn build_with_data(
+        self,
+        build: &dyn Fn(Self) -> Result<ProfileTable<'t>, TableFailure>,
+    ) -> Result<ProfileTable<'t>, TableFailure> {
+        let mut table = build(self)?;
+        if self.style == TableStyle::Page {
+            // A page shows all rows and columns of a region table.
+            let data = match self.options.kind {
+                TableKind::Regions => table.clone(),
+                _ => build(Self { style: TableStyle::Data, ..self })?,
+            };
+            table.data = Some(Box::new(data));
+        }
+        Ok(table)
     }
 
     fn build_across_regions(
@@ -94,7 +111,12 @@ impl<'r, 't> TableRequest<'r, 't> {
         let name = *core.regions[0].name;
         let matcher = Matcher::new(core);
         let selected = self.filters.select_machines(&matcher)?;
-        let is_offered = |name: &str| regions_without_machine_type(core, name).next().is_none();
+        let first_zone = core.regions[0].zones.iter().take(1);
+        let lacking: HashSet<&str> = first_zone
+            .flat_map(|zone| zone.unavailable_machine_types.iter().map(|name| name.value))
+            .filter(|name| regions_without_machine_type(core, name).next().is_some())
+            .collect();
+        let is_offered = |name: &str| !lacking.contains(name);
         let unavailable_types: Vec<&str> = selected
             .iter()
             .map(|machine| *machine.machine_type.name)

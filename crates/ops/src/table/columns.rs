@@ -55,7 +55,11 @@ pub(super) fn merge_columns<'t>(
         let classification = single.column.classification.map(CurrentClassification::as_str);
         let flavor_index = single.column.flavor.map(|(index, _)| index);
         let position = table.is_expanded.then_some(index);
-        ((merger.identify(single), classification, flavor_index, position), single.clone())
+        // A page has one total for all versions of a column.
+        let lacks_kubernetes = builder.style == TableStyle::Page
+            && table.lacks_kubernetes(single.column.group, single.column.names[0]);
+        let key = (merger.identify(single), classification, flavor_index, position);
+        ((key, lacks_kubernetes), single.clone())
     }));
     let machine_types: usize = table.rows.iter().map(|row| row.names.len()).sum();
     let is_detailed = table.is_expanded

@@ -85,7 +85,7 @@ impl<'t> TableRequest<'_, 't> {
         self,
         core: &CloudProfile<'t>,
         is_regional: bool,
-        build: impl Fn(Self, &CloudProfile<'t>) -> Result<ProfileTable<'t>, TableError>,
+        build: impl Fn(&CloudProfile<'t>) -> Result<ProfileTable<'t>, TableError>,
     ) -> Result<ProfileTable<'t>, TableFailure> {
         let (valid, unknown) = self.split_entries(core, is_regional);
         if valid.regions.is_empty()
@@ -93,34 +93,22 @@ impl<'t> TableRequest<'_, 't> {
         {
             return Err(TableFailure::Unknown(unknown));
         }
-        let build = |request: Self| {
-            let mut table = build(request, &valid).map_err(|error| {
-                if unknown.is_empty() {
-                    TableFailure::Unavailable(error)
-                } else {
-                    TableFailure::Unknown(unknown.clone())
-                }
-            })?;
-            table.unknown.clone_from(&unknown);
-            if !self.errors.is_empty() && table.kind.is_compatibility() {
-                withhold_defaults(&mut table, core, self.errors);
-                if table.columns.is_empty() {
-                    return Err(TableFailure::Unknown(table.unknown));
-                }
-                if request.style != TableStyle::Data {
-                    add_unknown_cells(&mut table, core);
-                }
+        let mut table = build(&valid).map_err(|error| {
+            if unknown.is_empty() {
+                TableFailure::Unavailable(error)
+            } else {
+                TableFailure::Unknown(unknown.clone())
             }
-            Ok(table)
-        };
-        let mut table = build(self)?;
-        if self.style == TableStyle::Page {
-            // A page shows all rows and columns of a region table.
-            let data = match self.options.kind {
-                TableKind::Regions => table.clone(),
-                _ => build(Self { style: TableStyle::Data, ..self })?,
-            };
-            table.data = Some(Box::new(data));
+        })?;
+        table.unknown = unknown;
+        if !self.errors.is_empty() && table.kind.is_compatibility() {
+            withhold_defaults(&mut table, core, self.errors);
+            if table.columns.is_empty() {
+                return Err(TableFailure::Unknown(table.unknown));
+            }
+            if self.style != TableStyle::Data {
+                add_unknown_cells(&mut table, core);
+            }
         }
         Ok(table)
     }

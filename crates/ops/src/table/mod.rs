@@ -19,6 +19,7 @@ mod projects;
 mod ranks;
 mod regions;
 mod summary;
+mod totals;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -39,6 +40,7 @@ pub use hardware::RowHardware;
 pub use kubernetes_versions::KubernetesVersionDetails;
 pub use machine_types::MachineTypeDetails;
 pub use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact};
+pub use totals::Total;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TableKind {

@@ -126,7 +126,7 @@ fn render_shoots(forecasts: &[ShootForecast<'_>], options: MaintainPageOptions<'
     html! {
         div.shoots {
             @for (worst, shoot, simulated) in &sorted {
-                details.shoot open[forecasts.len() == 1] {
+                details.shoot data-file=(escape_name(shoot.place.file)) open[forecasts.len() == 1] {
                     summary { (describe_shoot(shoot, *worst)) }
                     (text(shoot, simulated))
                 }

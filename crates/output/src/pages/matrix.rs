@@ -3,39 +3,61 @@
 use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
 use cpcap_base::sanitize::{escape_line, escape_name};
 use cpcap_ops::table::{
-    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow, VersionHeading,
+    CellValue, ProfileTable, TableColumn, TableFailure, TableKind, TableRow, Total,
 };
 use maud::{Markup, html};
 
-use crate::Document;
 use crate::html::render_prose;
 use crate::views::table::{
     CellTone, ColumnHeading, TableNotation, TableTexts, cell_tone_at, column_group,
 };
-use crate::views::unknown::write_unknown;
+use crate::views::unknown::{append_unknown, write_unknown};
+use crate::{DefinitionEntry, Document};
+
+/// The heading of the totals of a compatibility table.
+const RUNS: &str = "Runs";
 
 /// Renders a table with its caption and legend. `position` is its index on the page.
 pub(super) fn render_matrix(
     profile_table: &ProfileTable<'_>,
     position: usize,
-    notation: &TableNotation,
     quiet: bool,
 ) -> Markup {
+    let notation = &TableNotation::new(false);
     let texts = TableTexts::new(profile_table, notation);
     let table = render_table(profile_table, position, notation, &texts);
     let mut entries = texts.exceptions;
     if !quiet {
-        entries.extend(texts.legend.into_iter().chain(texts.footnotes));
+        entries.extend(texts.legend);
+        if profile_table.kind.is_compatibility() {
+            let text = "the number of pairs with which a new worker pool gets machines that boot";
+            entries.push(DefinitionEntry::name(RUNS, text));
+        }
+        entries.extend(texts.footnotes);
     }
     let has_legend = !entries.is_empty() || !profile_table.unknown.is_empty();
     let mut legend = Document::default();
     write_unknown(&profile_table.unknown, &mut legend);
     legend.list(entries);
     html! {
-        div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
-            (table)
+        div.layout {
+            div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
+                (table)
+            }
+            @if has_legend { div.legend { (legend.html()) } }
         }
-        @if has_legend { div.legend { (legend.html()) } }
+    }
+}
+
+/// Renders the reason why there is no table.
+pub(super) fn render_failure(failure: &TableFailure) -> Markup {
+    html! {
+        div {
+            @match failure {
+                TableFailure::Unknown(unknown) => (append_unknown(Document::default(), unknown).html()),
+                TableFailure::Unavailable(error) => p { (render_prose(&escape_line(&error.to_string()))) },
+            }
+        }
     }
 }
 
@@ -82,11 +104,7 @@ fn render_table(
                         @if let Some(labels) = labels {
                             td.arch { (render_prose(&labels[index])) }
                         }
-                        @if row.is_unknown {
-                            td.count { "?" }
-                        } @else {
-                            (render_count(count_row_matches(profile_table, row)))
-                        }
+                        (render_total(profile_table.count_row(row)))
                         @for column in 0..profile_table.columns.len() { (render_cell(profile_table, texts, row, column)) }
                     }
                 }
@@ -96,11 +114,7 @@ fn render_table(
                     th scope="row" { (totals_heading(profile_table.kind)) }
                     @if second.is_some() { td {} }
                     td.count {}
-                    @for column in &profile_table.columns { @if column.heading == VersionHeading::Unknown {
-                            td.count { "?" }
-                        } @else {
-                            (render_count(count_column_matches(profile_table, column)))
-                        } }
+                    @for column in &profile_table.columns { (render_total(profile_table.count_column(column))) }
                 }
             }
         }
@@ -173,7 +187,7 @@ fn render_cell(
         CellTone::Unknown => "mixed unknown",
     };
     html! {
-        td class=(class) data-counts=[(!counts_as_match(value)).then_some("0")] {
+        td class=(class) {
             @for (index, line) in lines.iter().enumerate() {
                 @if index > 0 { br; }
                 (line)
@@ -182,50 +196,22 @@ fn render_cell(
     }
 }
 
-/// Returns whether a cell counts as compatible or available in the totals.
-fn counts_as_match(value: &CellValue<'_>) -> bool {
-    !matches!(
-        value,
-        CellValue::Unfit
-            | CellValue::Unavailable
-            | CellValue::NoDefault
-            | CellValue::Listed(ArtifactAvailability::None | ArtifactAvailability::Nameless)
-    )
-}
-
 /// Returns the heading of the totals.
 fn totals_heading(kind: TableKind) -> &'static str {
-    match kind {
-        TableKind::Versions | TableKind::Flavors | TableKind::Images => "Compatible",
-        TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => "Available",
-    }
-}
-
-fn count_row_matches(table: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
-    let columns = table
-        .columns
-        .iter()
-        .map(|column| (column.names.len().max(1), counts_as_match(table.mark(row, column))));
-    sum_matches(columns)
-}
-
-fn count_column_matches(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
-    let rows =
-        table.rows.iter().map(|row| (row.names.len(), counts_as_match(table.mark(row, column))));
-    sum_matches(rows)
-}
-
-/// Returns the number of matching names and the total number of names.
-fn sum_matches(groups: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
-    groups.fold((0, 0), |(matching, total), (names, is_match)| {
-        (matching + if is_match { names } else { 0 }, total + names)
-    })
+    if kind.is_compatibility() { RUNS } else { "Available" }
 }
 
 /// Renders `6 of 8`, highlighting zero.
-fn render_count((matching, total): (usize, usize)) -> Markup {
+fn render_total(Total { matching, unknown, all }: Total) -> Markup {
     html! {
-        td class=(if matching == 0 { "count none" } else { "count" }) { (matching) " of " (total) }
+        td class=(if matching + unknown == 0 { "count none" } else { "count" }) {
+            @if unknown == all {
+                "?"
+            } @else {
+                (matching) " of " (all)
+                @if unknown > 0 { ", " (unknown) " unknown" }
+            }
+        }
     }
 }
 

@@ -2,15 +2,17 @@
 //! requests.
 
 mod calendar;
-mod data;
 mod diff;
+mod entries;
 mod findings;
 mod fleet_chart;
 mod index;
 mod maintain;
 mod matrix;
+mod panels;
 mod profile;
 mod regional;
+mod sheets;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -30,6 +32,8 @@ pub use profile::{PageFrame, ProfilePage, ProfilePageOptions, render_profiles_pa
 const STYLE: &str =
     concat!(include_str!("page.css"), include_str!("calendar.css"), include_str!("diff.css"));
 const SCRIPT: &str = concat!(
+    include_str!("common.js"),
+    include_str!("panel.js"),
     include_str!("page.js"),
     include_str!("calendar.js"),
     include_str!("shoots.js"),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
-use cpcap_analysis::messages::{artifacts, format_document, pluralize};
+use cpcap_analysis::messages::{format_document, pluralize};
 use cpcap_analysis::profile_errors::ProfileErrors;
 use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
 use cpcap_base::config::Preview;
@@ -12,36 +12,28 @@ use cpcap_base::model::cloudprofile::CloudProfile;
 use cpcap_base::model::time::Time;
 use cpcap_base::sanitize::escape_line;
 use cpcap_base::source::Sources;
-use cpcap_gardener::matching::{QueriedSide, ResolvedQuery};
-use cpcap_ops::match_::{HardwareSplit, MatchQuery, MatchResult, QueryResult};
+use cpcap_gardener::matching::{NamePattern, count_occurrence};
 use cpcap_ops::table::{
     self, CellValue, ProfileTable, TableFailure, TableFilters, TableKind, TableSubject,
 };
 use serde::Serialize;
 
-use super::regional::{RegionalTable, list_regional_tables};
+use super::panels::MatchedProfile;
+use super::sheets::{ProfileData, Sheet, SheetBuilder};
+use crate::add_landscape_to_title;
 use crate::html::render_prose;
-use crate::pages::data::{CellExplanations, TableLabels, has_explanations};
 use crate::pages::{PageSection, matrix, render_page};
 use crate::profile_order::Kinship;
-use crate::views::table::{self as tables, TableNotation, Tables};
-use crate::views::unknown::append_unknown;
-use crate::{Document, add_landscape_to_title};
+use crate::views::table::{self as tables, Tables};
 
-/// The data that `page.js` reads.
+/// The data of a page. `page.d.ts` describes what the script reads.
 #[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
 struct PageData<'a> {
-    /// The page's tables in the `cpcap table` JSON format. Artifacts are in `reasons` instead.
+    /// The page's tables in the `cpcap table` JSON format, without provider images.
     tables: Tables<'a>,
-    /// The same tables, with the rows and columns that the page displays.
-    displayed: Tables<'a>,
-    /// The values that the filters match against, per table.
-    shown: Vec<TableLabels>,
-    /// The cell explanations, by table index.
-    reasons: BTreeMap<usize, CellExplanations>,
-    /// The tables of single regions, by the index of the table that they replace.
-    regional: BTreeMap<usize, Vec<RegionalTable>>,
+    profiles: Vec<ProfileData>,
+    /// One for each of `tables`.
+    sheets: Vec<Sheet>,
 }
 
 /// The options for a profile page.
@@ -50,20 +42,23 @@ pub struct ProfilePageOptions<'f> {
     /// The kind of the first table.
     pub kind: TableKind,
     pub filters: &'f TableFilters,
+    /// Empty for all regions.
+    pub regions: &'f [NamePattern],
     pub now: Time,
     /// Omit legends and explanations.
     pub quiet: bool,
 }
 
 impl<'f> ProfilePageOptions<'f> {
-    pub fn build_table<'t>(
+    /// Builds one table, or a compatibility table for each selected region.
+    pub fn build_tables<'t>(
         self,
         profile: &EffectiveProfile<'t>,
         errors: &ProfileErrors,
         subject: TableSubject<'t>,
         kind: TableKind,
-    ) -> Result<ProfileTable<'t>, TableFailure> {
-        self.request(errors, subject, kind).build_one(profile, &profile.profile)
+    ) -> Vec<Result<ProfileTable<'t>, TableFailure>> {
+        self.request(errors, subject, kind).build_all(profile, self.regions)
     }
 
     fn request<'t>(
@@ -83,10 +78,8 @@ pub struct ProfilePage<'t> {
     name: String,
     pub kinship: Kinship<'t>,
     place: String,
-    tables: Vec<(TableKind, Result<ProfileTable<'t>, TableFailure>)>,
-    explanations: Option<CellExplanations>,
-    /// They replace the first table.
-    regional: Vec<RegionalTable>,
+    tables: Vec<(TableKind, Result<(ProfileTable<'t>, Sheet), TableFailure>)>,
+    data: ProfileData,
     /// The reason why there are no tables.
     error: Option<String>,
 }
@@ -104,43 +97,43 @@ pub struct PageFrame {
 }
 
 impl<'t> ProfilePage<'t> {
-    /// Builds the remaining tables and the cell explanations. `written` is the profile before
-    /// defaulting.
+    /// Adds the remaining tables and the cell explanations to the `first` tables, which are of the
+    /// requested kind. `written` is the profile before defaulting.
     pub fn new(
         profile: &EffectiveProfile<'t>,
         written: &CloudProfile<'t>,
         errors: &ProfileErrors,
         subject: TableSubject<'t>,
-        first: Result<ProfileTable<'t>, TableFailure>,
+        first: Vec<Result<ProfileTable<'t>, TableFailure>>,
         options: ProfilePageOptions<'_>,
     ) -> Self {
-        let kinds: &[TableKind] = match options.kind {
-            TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => &[],
-            _ => &[TableKind::MachineTypes, TableKind::Regions],
-        };
-        let table = |kind: TableKind| (kind, options.build_table(profile, errors, subject, kind));
-        let reasons = match &first {
-            Ok(first) if has_explanations(options.kind) => {
-                Some(explain_cells(profile, written, first))
+        let mut tables: Vec<_> = first.into_iter().map(|table| (options.kind, table)).collect();
+        if options.kind.is_compatibility() {
+            for kind in [TableKind::MachineTypes, TableKind::Regions] {
+                let built = options.build_tables(profile, errors, subject, kind);
+                tables.extend(built.into_iter().map(|table| (kind, table)));
             }
-            _ => None,
-        };
-        let request = options.request(errors, subject, options.kind);
+        }
+        let mut regions = profile.regions();
+        if !options.regions.is_empty() {
+            regions.retain(|name| options.regions.iter().any(|pattern| pattern.matches(name)));
+        }
         let matcher = profile.matcher(Preview::default());
-        let regional = first.iter().flat_map(|first| {
-            list_regional_tables(first, request, (profile, &matcher), options.quiet)
-        });
-        let regional = regional.collect();
-        let mut tables = vec![(options.kind, first)];
-        tables.extend(kinds.iter().map(|kind| table(*kind)));
-        let place = format_document(subject.file, subject.document);
+        let matched =
+            MatchedProfile { profile, written, matcher: &matcher, errors, now: options.now };
+        let request = options.request(errors, subject, options.kind);
+        let mut builder = SheetBuilder::new(matched, request, regions, options.quiet);
+        let mut add_sheet = |table| {
+            let sheet = builder.build(&table);
+            (table, sheet)
+        };
+        let tables = tables.into_iter().map(|(kind, table)| (kind, table.map(&mut add_sheet)));
         Self {
             name: subject.name.to_string(),
             kinship: subject.name.into(),
-            place,
-            tables,
-            explanations: reasons,
-            regional,
+            place: format_document(subject.file, subject.document),
+            tables: tables.collect(),
+            data: builder.finish(),
             error: None,
         }
     }
@@ -152,8 +145,7 @@ impl<'t> ProfilePage<'t> {
             kinship: subject.name.into(),
             place: format_document(subject.file, subject.document),
             tables: Vec::new(),
-            explanations: None,
-            regional: Vec::new(),
+            data: ProfileData::default(),
             error: Some(reason),
         }
     }
@@ -170,7 +162,7 @@ impl<'t> ProfilePage<'t> {
 
     /// Returns the number of machine types, image versions and ambiguous combinations.
     pub(crate) fn sizes(&self) -> Option<[usize; 3]> {
-        let table = self.tables.first()?.1.as_ref().ok()?;
+        let (table, _) = self.tables.first()?.1.as_ref().ok()?;
         let ambiguous = table.rows.iter().flat_map(|row| {
             table.columns.iter().map(move |column| {
                 if matches!(table.mark(row, column), CellValue::Ambiguous(_)) {
@@ -188,41 +180,6 @@ impl<'t> ProfilePage<'t> {
     }
 }
 
-/// Runs `match` on the whole profile to explain each cell.
-fn explain_cells<'t>(
-    profile: &EffectiveProfile<'t>,
-    written: &CloudProfile<'t>,
-    table: &ProfileTable<'_>,
-) -> CellExplanations {
-    let matcher = profile.matcher(Preview::default());
-    let catalog = profile.catalog();
-    let regions = profile.regions();
-    let unknown = artifacts::describe_unavailable_lookup(profile)
-        .map(|reason| escape_line(&reason).into_owned());
-    let entries = ResolvedQuery {
-        machines: (0..matcher.machines().len()).collect(),
-        images: (0..profile.profile.machine_images.len()).collect(),
-        versions: (0..matcher.versions().len()).collect(),
-        ..ResolvedQuery::default()
-    };
-    let match_query = MatchQuery {
-        asked: QueriedSide::Pairs,
-        version: None,
-        regions: &regions,
-        in_regions: false,
-        bastion: false,
-        now: table.now,
-    };
-    let lookups = (&matcher, catalog.as_ref());
-    let file = table.subject.file;
-    let result = QueryResult::new((profile, written), lookups, entries, match_query, file);
-    let boot_index = profile.index_hardware(&matcher);
-    let split = HardwareSplit::MachineTypesAndVersions;
-    // The table itself marks the entries that have errors.
-    let result = MatchResult::new(result, Default::default(), boot_index, split);
-    CellExplanations::new(table, &result.to_mapped(), unknown)
-}
-
 /// Renders one page for one or more profiles.
 pub fn render_profiles_page(
     pages: Vec<ProfilePage<'_>>,
@@ -230,7 +187,6 @@ pub fn render_profiles_page(
     sources: &Sources,
     options: ProfilePageOptions<'_>,
 ) -> String {
-    let notation = TableNotation::new(false);
     let several = pages.len() > 1;
     let title = match &pages[..] {
         [page] => page.name.clone(),
@@ -247,49 +203,46 @@ pub fn render_profiles_page(
     }
     let mut sections = frame.sections;
     let mut tables = Vec::new();
-    let mut all_reasons = BTreeMap::new();
-    let mut all_regional = BTreeMap::new();
+    let mut sheets = Vec::new();
+    let mut profiles = Vec::new();
     let mut listed = Vec::new();
-    for (number, page) in pages.into_iter().enumerate() {
+    let mut occurrences = BTreeMap::new();
+    for page in pages {
         let mut links = Vec::new();
-        let mut reasons = page.explanations;
-        let mut regional = page.regional;
         if let Some(reason) = page.error {
             let body = html! { p { (render_prose(&escape_line(&reason))) } };
             sections.push(PageSection::new("tables", "Tables", body));
         }
         for (kind, table) in page.tables {
-            let id = match number {
-                0 => table_slug(kind).to_owned(),
-                number => format!("{}-{}", table_slug(kind), number + 1),
+            let id = match count_occurrence(&mut occurrences, table_slug(kind)) {
+                1 => table_slug(kind).to_owned(),
+                number => format!("{}-{number}", table_slug(kind)),
             };
-            links.push((id.clone(), table_heading(kind)));
-            let heading = if several {
-                format!("{}: {}", page.name, table_heading(kind))
-            } else {
-                table_heading(kind).to_owned()
-            };
+            let mut heading = table_heading(kind).to_owned();
             let body = match table {
-                Ok(profile_table) => {
-                    let index = tables.len();
-                    all_reasons.extend(reasons.take().map(|reasons| (index, reasons)));
-                    let body =
-                        matrix::render_matrix(&profile_table, index, &notation, options.quiet);
-                    tables.push(profile_table);
-                    let regional =
-                        all_regional.entry(index).or_insert(std::mem::take(&mut regional));
-                    html! { (body) @for table in regional { template { (table.markup) } } }
+                Ok((table, mut sheet)) => {
+                    if let Some(region) = &table.region {
+                        heading += &format!(" in {}", region.name);
+                    }
+                    let body = html! {
+                        (matrix::render_matrix(&table, sheets.len(), options.quiet))
+                        @for template in std::mem::take(&mut sheet.templates) { template { (template) } }
+                    };
+                    sheet.profile = profiles.len();
+                    sheets.push(sheet);
+                    tables.extend(table.data.map(|data| *data));
+                    body
                 }
-                Err(TableFailure::Unknown(unknown)) => {
-                    append_unknown(Document::default(), &unknown).html()
-                }
-                Err(TableFailure::Unavailable(error)) => {
-                    html! { p { (render_prose(&escape_line(&error.to_string()))) } }
-                }
+                Err(failure) => matrix::render_failure(&failure),
             };
-            let section = PageSection::new(id, heading, body);
-            sections.push(if several { section.unlisted() } else { section });
+            links.push((id.clone(), heading.clone()));
+            sections.push(if several {
+                PageSection::new(id, format!("{}: {heading}", page.name), body).unlisted()
+            } else {
+                PageSection::new(id, heading, body)
+            });
         }
+        profiles.push(page.data);
         listed.push((page.name, page.place, links));
     }
     if several {
@@ -297,22 +250,12 @@ pub fn render_profiles_page(
         sections.insert(0, PageSection::new("profiles", "Profiles", body));
     }
     sections.extend(frame.closing_sections);
-    let unmerged: Vec<_> =
-        tables.iter_mut().filter_map(|table| Some(*table.data.take()?)).collect();
-    // The unmerged tables have these details.
-    tables.iter_mut().for_each(|table| table.machine_types.clear());
-    let data = PageData {
-        shown: tables.iter().map(TableLabels::new).collect(),
-        tables: tables::json(&unmerged, options.now),
-        displayed: tables::json(&tables, options.now),
-        reasons: all_reasons,
-        regional: all_regional,
-    };
+    let data = PageData { tables: tables::json(&tables, options.now), profiles, sheets };
     render_page(&add_landscape_to_title(&title, sources), &lead, frame.parent, &sections, &data)
 }
 
 /// A profile's name, its file, and the URL fragment and heading of each table.
-type ProfileLinks = (String, String, Vec<(String, &'static str)>);
+type ProfileLinks = (String, String, Vec<(String, String)>);
 
 /// Renders the list of profiles, with links to their tables.
 fn render_overview(profiles: &[ProfileLinks]) -> Markup {
@@ -330,7 +273,7 @@ fn render_overview(profiles: &[ProfileLinks]) -> Markup {
                             td {
                                 @for (index, (id, heading)) in links.iter().enumerate() {
                                     @if index > 0 { ", " }
-                                    a href={ "#" (id) } { (heading) }
+                                    a href={ "#" (id) } { (escape_line(heading)) }
                                 }
                             }
                         }

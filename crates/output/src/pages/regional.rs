@@ -1,56 +1,61 @@
-//! The compatibility table of each region, which a page shows when its filter selects that region.
+//! Finds the regions of a profile that can share their explanations, or their whole table.
 
-use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use std::collections::{HashMap, HashSet};
+
 use cpcap_base::grouping::group_by_key;
-use cpcap_gardener::matching::Matcher;
-use cpcap_ops::table::{ProfileTable, TableRequest};
-use maud::Markup;
-use serde::Serialize;
+use cpcap_base::model::cloudprofile::Region;
+use cpcap_gardener::flavor_map::RegionalOutcome;
+use cpcap_ops::match_::MappedResult;
 
-use super::data::{TableAxes, TableLabels, display_name};
-use super::matrix::render_matrix;
-use crate::views::table::TableNotation;
+use crate::html::ValueInterner;
 
-/// The table that some regions have in common.
-#[derive(Serialize)]
-pub(super) struct RegionalTable {
-    regions: Vec<String>,
-    /// The table and its legend.
-    #[serde(skip)]
-    pub markup: Markup,
-    shown: TableLabels,
-    axes: TableAxes,
-}
-
-/// Returns no tables if every region has the answers of `overall`.
-pub(super) fn list_regional_tables<'t>(
-    overall: &ProfileTable<'t>,
-    request: TableRequest<'_, 't>,
-    (profile, matcher): (&EffectiveProfile<'t>, &Matcher<'_, '_>),
-    quiet: bool,
-) -> Vec<RegionalTable> {
-    if overall.region.is_some() || overall.details.iter().all(|cell| cell.exceptions.is_empty()) {
-        return Vec::new();
-    }
-    let notation = TableNotation::new(false);
-    let mut core = profile.profile.clone();
-    let mut tables = Vec::new();
-    for mut region in std::mem::take(core.regions.value.to_mut()) {
-        // The table of zones tells the page which machine types a region lacks.
-        region.zones.value.clear();
-        let name = display_name(*region.name, 1);
-        core.regions.value = vec![region].into();
-        if let Ok(table) = request.build_one(profile, &core) {
-            let markup = render_matrix(&table, 0, &notation, quiet);
-            let axes = TableAxes::new(&table, matcher);
-            let key = (markup.0.clone(), axes.clone());
-            let shown = TableLabels::new(&table);
-            tables.push((key, RegionalTable { regions: vec![name], markup, shown, axes }));
+/// Returns a number for each region of `view`. Every pair has the same answer in the regions with
+/// the same number.
+pub(super) fn classify_regions(view: &MappedResult<'_>) -> Vec<usize> {
+    let mut outcomes = ValueInterner::default();
+    let mut signatures: HashMap<&str, Vec<usize>> = HashMap::new();
+    for version in 0..view.matcher.versions().len() {
+        let mut seen = HashSet::new();
+        let machines = view.answers.machines.iter().map(|group| group.machines[0]);
+        let cells = machines
+            .filter(|machine| view.map.is_admitted(&view.matcher.machines()[*machine], version))
+            .filter_map(|machine| view.cell(machine, version))
+            .filter(|cell| seen.insert(cell.id()));
+        for (regions, outcome) in cells.flat_map(|cell| cell.outcomes()) {
+            let number = outcomes.add(match outcome {
+                RegionalOutcome::Preferred => Ok(None),
+                RegionalOutcome::Fallback(fallback) => Ok(Some(*fallback)),
+                RegionalOutcome::Missing(reason) => Err(reason.without_positions()),
+            });
+            for region in regions {
+                signatures.entry(region).or_default().push(number);
+            }
         }
     }
-    let merge = |(_, mut equal): (_, Vec<RegionalTable>)| {
-        let regions = equal.iter().flat_map(|table| table.regions.clone()).collect();
-        RegionalTable { regions, ..equal.swap_remove(0) }
-    };
-    group_by_key(tables).into_iter().map(merge).collect()
+    let mut classes = ValueInterner::default();
+    view.regions.iter().map(|region| classes.add(signatures.get(region))).collect()
+}
+
+/// Regions that have the same table.
+pub(super) struct RegionGroup<'p, 't> {
+    /// Their number from [`classify_regions`].
+    pub class: usize,
+    /// Whether this is one region that may lack machine types, or has an error.
+    pub is_special: bool,
+    pub regions: Vec<&'p Region<'t>>,
+}
+
+/// `regions` has each region with its class, and with whether it has an error.
+pub(super) fn group_regions<'p, 't>(
+    regions: impl Iterator<Item = (&'p Region<'t>, usize, bool)>,
+) -> Vec<RegionGroup<'p, 't>> {
+    let keyed = regions.map(|(region, class, is_invalid)| {
+        let may_lack_types = !region.zones.is_empty()
+            && region.zones.iter().all(|zone| !zone.unavailable_machine_types.is_empty());
+        ((class, (may_lack_types || is_invalid).then_some(*region.name)), region)
+    });
+    let groups = group_by_key(keyed).into_iter();
+    groups
+        .map(|((class, name), regions)| RegionGroup { class, is_special: name.is_some(), regions })
+        .collect()
 }

@@ -74,8 +74,13 @@ fn write_report(
     let stored = StoredForms::new(snapshot, &settings);
     let outcome = stored.apply(snapshot, &settings).outcome;
     let filters = TableFilters::default();
-    let options =
-        ProfilePageOptions { kind: TableKind::Versions, filters: &filters, now, quiet: args.quiet };
+    let options = ProfilePageOptions {
+        kind: TableKind::Versions,
+        filters: &filters,
+        regions: &[],
+        now,
+        quiet: args.quiet,
+    };
     let mut uses = snapshot.uses(now);
     uses.mark_maintenance_targets(snapshot, now);
     let profiles = snapshot
@@ -170,8 +175,8 @@ fn build_entry<'a>(
         (None, Ok(profile)) => {
             let subject = subject(profile.name());
             let written = profile.written(parents, sources);
-            let matrix = options.build_table(profile, errors, subject, options.kind);
-            let page = ProfilePage::new(profile, &written, errors, subject, matrix, options);
+            let tables = options.build_tables(profile, errors, subject, options.kind);
+            let page = ProfilePage::new(profile, &written, errors, subject, tables, options);
             let error = errors.for_calendar(&profile.profile);
             let calendar = error
                 .is_none()

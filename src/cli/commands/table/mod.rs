@@ -137,6 +137,7 @@ fn tabulate_landscape<'a>(
     let page_options = pages::ProfilePageOptions {
         kind: options.kind,
         filters: &filters,
+        regions: &args.region,
         now: options.now,
         quiet: args.display.quiet,
     };
@@ -162,20 +163,31 @@ fn tabulate_landscape<'a>(
         }
         let request = TableRequest { subject, filters: &filters, options, style, errors };
         let replaced = note_replaced_flavors(profile, args);
-        let present = |table: ProfileTable<'a>| ShownTable {
+        let results = request.build_all(profile, &args.region);
+        let unchecked = results.iter().flatten().filter_map(describe_unchecked_images);
+        let notes: Vec<String> = unchecked.chain(replaced).collect();
+        let present = |unknown, content| ShownTable {
             name: subject.name,
-            unknown: table.unknown.clone(),
-            notes: describe_unchecked_images(&table).into_iter().chain(replaced.clone()).collect(),
-            content: if args.format == MatrixFormat::Html {
-                let page =
-                    ProfilePage::new(profile, &written, errors, subject, Ok(table), page_options);
-                TableContent::Page(Box::new(page))
-            } else {
-                TableContent::Table(Box::new(table))
-            },
+            unknown,
+            notes: notes.clone(),
+            content,
         };
-        let tables = request.build_all(profile, &args.region).into_iter();
-        let tables: Vec<_> = tables.map(|result| result.map(present)).collect();
+        let mut tables = Vec::new();
+        let mut on_page = Vec::new();
+        for result in results {
+            match result {
+                Ok(table) if args.format == MatrixFormat::Html => on_page.push(Ok(table)),
+                Ok(table) => {
+                    let unknown = table.unknown.clone();
+                    tables.push(Ok(present(unknown, TableContent::Table(Box::new(table)))));
+                }
+                Err(failure) => tables.push(Err(failure)),
+            }
+        }
+        if !on_page.is_empty() {
+            let page = ProfilePage::new(profile, &written, errors, subject, on_page, page_options);
+            tables.push(Ok(present(Vec::new(), TableContent::Page(Box::new(page)))));
+        }
         (FilterableNames::new(&written), (subject, tables))
     });
     let (names, built): (Vec<_>, Vec<_>) = built.into_iter().flatten().unzip();

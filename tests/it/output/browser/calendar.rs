@@ -239,5 +239,9 @@ fn a_filter_finds_shoots_by_a_part_of_their_names() {
             tab.text("document.querySelector('.filters output').textContent"),
             format!("Shown: {} of {}", found.len(), names.len())
         );
+        for (glob, count) in [("garden-?/*", 2), ("o*", 1), ("*/shoots.yaml", 2), ("*.json", 0)] {
+            tab.set_fragment(&format!("#shoot={glob}"));
+            assert_eq!(tab.eval(shown).as_array().unwrap().len(), count, "{glob}");
+        }
     });
 }

@@ -1,5 +1,6 @@
 //! Tests HTML pages in a real browser: content, keyboard use and network isolation.
 
+mod answers;
 mod axe;
 mod calendar;
 mod chromium;

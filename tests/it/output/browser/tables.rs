@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::common::{Dir, recorded, root, run_in, samples};
+use crate::output::browser::answers::profiles;
 use crate::output::browser::page::{page, page_of};
 use crate::output::browser::{Tab, in_tab};
 use crate::output::matrix::{ShownRow, assert_cells_match};
@@ -17,7 +18,7 @@ const SHOWN: &str = "[...document.querySelectorAll('table[data-sheet]')].map(tab
         row.querySelector('.arch')?.innerText ?? '',
         [...row.querySelectorAll('td:is(.yes, .expired, .no, .gap, .mixed, .wrong, .hole)')].map(cell => cell.innerText),
     ]),
-    displayed: JSON.parse(document.getElementById('data').textContent).displayed.tables[table.dataset.sheet].table,
+    index: Number(table.dataset.sheet),
 }))";
 
 /// Asserts that each table matches its JSON output.
@@ -26,6 +27,7 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
     let out = Dir::new();
     tab.open_file(&page_of(&out, dir, &["table", "--format", "html", file]));
     let shown = tab.eval(SHOWN);
+    let data = tab.eval("JSON.parse(document.getElementById('data').textContent)");
     let mut cells = 0;
     for (kind, flags) in [
         ("versions", &[][..]),
@@ -40,7 +42,8 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
         assert_eq!(found.clone().count(), tables.clone().count(), "{file}: {kind}");
         for (found, expected) in found.zip(tables) {
             let rows: Vec<ShownRow> = serde_json::from_value(found["cells"].clone()).unwrap();
-            assert_cells_match(&rows, &found["displayed"], &expected["table"]);
+            let index = usize::try_from(found["index"].as_u64().unwrap()).unwrap();
+            assert_cells_match(&rows, (&data, index), &expected["table"]);
             cells += expected["table"]["rows"].as_array().unwrap().len();
         }
     }
@@ -163,7 +166,10 @@ fn filters_apply_and_are_stored_in_the_url() {
         assert_eq!(names(tab)[0], json!(["m5.large"]));
         let notes = "[...document.querySelectorAll('.shown')].filter(n => n.checkVisibility()).map(n \
                      => n.textContent)";
-        assert_eq!(tab.eval(notes)[0], "Shown: 1 × 7, of 3 × 7");
+        assert_eq!(
+            tab.eval(notes)[0],
+            "Shown: 1 × 7, of 3 × 7. The totals include the hidden entries."
+        );
         tab.click("[name=image]");
         tab.type_text("suse");
         assert_eq!(names(tab), json!([["m5.large"], ["15.6.20250901", "15.5.20240101"]]));
@@ -301,14 +307,14 @@ fn filters_match_names_as_displayed() {
     });
 }
 
-/// Lists each machine type and version of the first table, and whether the cell counts as compatible.
+/// Lists each machine type and version of the first table, and whether the cell is compatible.
 const PAIRS: &str = "(() => {
     const table = document.querySelector('table[data-sheet]');
     const images = [...table.querySelectorAll('.group')].flatMap(cell => Array(cell.colSpan).fill(cell.textContent));
     const versions = [...table.tHead.rows[1].cells].map(cell => cell.querySelector('.names').textContent);
     return [...table.tBodies[0].rows].flatMap(row => versions.map((version, at) => {
         const cell = row.cells[row.cells.length - versions.length + at];
-        const isCompatible = cell.dataset.counts !== '0';
+        const isCompatible = !cell.textContent.startsWith('✗');
         return [row.querySelector('.names').textContent, images[at], version, isCompatible].join(',');
     })).sort();
 })()";
@@ -381,5 +387,139 @@ fn the_panel_stays_open_and_the_focus_stays_visible() {
         };
         assert_eq!(tab.eval(&is_open_after_click(5)), true);
         assert_eq!(tab.eval(&is_open_after_click(-5)), false);
+    });
+}
+
+/// Lists the texts of the visible elements that match a selector.
+fn texts(tab: &mut Tab<'_>, selector: &str) -> Vec<String> {
+    let script = format!(
+        "[...document.querySelectorAll({selector:?})].filter(e => e.checkVisibility()).map(e => e.textContent)"
+    );
+    serde_json::from_value(tab.eval(&script)).unwrap()
+}
+
+const REGIONAL: &str = "table --format html testdata/fixtures/regions/aws.yaml";
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn each_machine_type_of_a_row_has_its_own_provider_image() {
+    let dir = Dir::new();
+    in_tab(|tab| {
+        tab.open_file(&page(&dir, REGIONAL));
+        tab.set_fragment("#region=us-east-1");
+        tab.click(".explained tbody tr:first-child td:nth-child(5)");
+        assert_eq!(
+            texts(tab, "dialog h3"),
+            ["m7i.large × gardenlinux 3.0.0", "m4.large × gardenlinux 3.0.0"]
+        );
+        assert_eq!(
+            texts(tab, "dialog details td"),
+            [
+                "! ami-30a3; flavor amd64 SCSI is used because the preferred flavor amd64 NVMe has \
+                 no provider image in the region",
+                "ami-30a3"
+            ]
+        );
+    });
+}
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn an_invalid_entry_is_unknown_in_the_totals() {
+    let text = std::fs::read_to_string(root().join("testdata/fixtures/regions/aws.yaml")).unwrap();
+    let dir = Dir::with(&[("aws.yaml", &text.replacen("[SCSI]}}", "[SCIS]}}", 1))]);
+    in_tab(|tab| {
+        tab.open_file(&page_of(&dir, dir.path(), &["table", "--format", "html", "aws.yaml"]));
+        assert_eq!(texts(tab, ".explained tbody .count"), ["3 of 6", "3 of 6", "?"]);
+        assert_eq!(texts(tab, ".explained tfoot .count")[2], "2 of 3, 1 unknown");
+        tab.set_fragment("#machine=m4&region=us-east-1");
+        assert_eq!(texts(tab, ".explained tbody .count"), ["?"]);
+    });
+}
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn the_page_names_the_selected_region() {
+    let dir = profiles();
+    let out = Dir::new();
+    let args = ["table", "--format", "html", "aws.yaml"];
+    in_tab(|tab| {
+        tab.open_file(&page_of(&out, dir.path(), &args));
+        tab.set_fragment("#region=us-west-2&machine=m4");
+        assert_eq!(texts(tab, "#versions .shown"), ["Not offered in us-west-2: m4.large."]);
+        assert_eq!(texts(tab, "#zones tbody .hole"), ["✗"]);
+        tab.set_fragment("#region=eu-west-1");
+        let caption = texts(tab, "#versions caption").concat();
+        assert!(
+            caption.starts_with("5 machine types × 6 image versions in eu-west-1,"),
+            "{caption}"
+        );
+        tab.set_fragment("#region=mars");
+        assert_eq!(texts(tab, ".shown"), ["This table has no region mars."; 3]);
+        assert_eq!(texts(tab, "table"), [""; 0]);
+        assert_eq!(tab.text("document.querySelector('[name=region]').value"), "mars");
+    });
+    in_tab(|tab| {
+        let regions = ["-r", "us-east-1", "-r", "eu-west-1"];
+        tab.open_file(&page_of(&out, dir.path(), &[&args[..], &regions].concat()));
+        assert_eq!(
+            texts(tab, "h1, h2"),
+            [
+                "CloudProfile aws",
+                "Machine types by image version in eu-west-1",
+                "Machine types by image version in us-east-1",
+                "Machine types by zone",
+                "Provider images by region"
+            ]
+        );
+        tab.click("#versions-2 tbody tr:last-child td:nth-child(5)");
+        assert_eq!(texts(tab, "dialog h2"), ["m7g.large × gardenlinux 3.0.0 in us-east-1"]);
+        assert!(texts(tab, "dialog p")[0].starts_with("✗ No provider image"));
+    });
+}
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn a_table_is_redrawn_from_its_start_only_if_the_matches_change() {
+    let dir = large(400, 150);
+    let out = Dir::new();
+    in_tab(|tab| {
+        tab.open_file(&page_of(&out, dir.path(), &["table", "--format", "html", "large.yaml"]));
+        tab.set_fragment("#each=1");
+        let cell = "document.querySelector('.explained tbody td')";
+        let offset = "document.querySelector('.sheet-box').scrollTop";
+        tab.eval(&format!("{cell}.isOld = true; {offset} = 200"));
+        tab.click("[name=machine]");
+        tab.type_text("type-");
+        assert_eq!(tab.eval(&format!("[{cell}.isOld, {offset}]")), json!([true, 200]));
+        tab.type_text("1");
+        assert_eq!(tab.eval(&format!("[{cell}.isOld, {offset}]")), json!([null, 0]));
+    });
+}
+
+#[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
+fn back_closes_the_panel() {
+    let dir = Dir::new();
+    let state_after = |action: &str| {
+        format!(
+            "new Promise(done => {{
+                const report = () => done([document.querySelector('dialog').open, location.hash]);
+                addEventListener('popstate', report, {{ once: true }});
+                {action};
+            }})"
+        )
+    };
+    in_tab(|tab| {
+        tab.size(400, 700);
+        tab.open_file(&page(&dir, REGIONAL));
+        tab.set_fragment("#machine=m4");
+        let open = "document.querySelector('.explained td.gap').click()";
+        tab.eval(open);
+        assert_eq!(tab.eval(&state_after("history.back()")), json!([false, "#machine=m4"]));
+        // A panel that is closed otherwise leaves nothing in the history.
+        tab.eval(open);
+        tab.eval(&state_after("document.querySelector('.close').click()"));
+        assert_eq!(tab.eval(&state_after("history.back()")), json!([false, ""]));
     });
 }

@@ -274,6 +274,11 @@ impl TableNotation {
 
     /// Describes the table's dimensions.
     pub(crate) fn subtitle(&self, table: &ProfileTable<'_>) -> String {
+        self.subtitle_in(table, table.region.as_ref().map(|region| region.name))
+    }
+
+    /// Like [`Self::subtitle`], for a `region` that has the cells of this table.
+    pub(crate) fn subtitle_in(&self, table: &ProfileTable<'_>, region: Option<&str>) -> String {
         let rows: usize = table.rows.iter().map(|row| row.names.len()).sum();
         let columns: usize = table.columns.iter().map(|column| column.names.len()).sum();
         let versions = pluralize(table.version_count, "image version");
@@ -298,10 +303,7 @@ impl TableNotation {
                 return format!("{rows} {by} {} in {regions}", pluralize(columns, "zone"));
             }
         };
-        let region = table
-            .region
-            .as_ref()
-            .map_or_else(String::new, |region| format!(" in {}", escape_name(region.name)));
+        let region = region.map_or_else(String::new, |name| format!(" in {}", escape_name(name)));
         format!("{rows} {by} {columns}{region}, classifications as of {}", table.now)
     }
 
