@@ -94,7 +94,7 @@ impl fmt::Display for ShootCounts {
             if export.shoots > 0 {
                 sources.push(format!("{} in {}", export.shoots, export.name));
             } else if export.profiles == 0 {
-                sources.push(format!("0 in {} (an empty List)", export.name));
+                sources.push(format!("0 in {} (no Shoot or profile)", export.name));
             }
         }
         if !sources.is_empty() {

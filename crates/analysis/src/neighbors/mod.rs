@@ -7,7 +7,7 @@ pub mod bindings;
 pub mod object;
 pub mod references;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::Sources;
@@ -141,6 +141,16 @@ type SortKey<'a> = (&'a str, &'a str, &'a str);
 
 fn sort_key<'a>(object: &InputObject<'a>) -> SortKey<'a> {
     (object.kind, object.name, object.namespace)
+}
+
+/// Lists `files` and their context, which may have another copy of one of them.
+pub fn list_distinct_files<'a>(
+    files: &[&'a ParsedFile<'a>],
+    context: &[&'a ParsedFile<'a>],
+) -> Vec<&'a ParsedFile<'a>> {
+    let paths: HashSet<_> = files.iter().map(|file| file.source.path()).collect();
+    let others = context.iter().filter(|file| !paths.contains(file.source.path()));
+    files.iter().chain(others).copied().collect()
 }
 
 /// The objects around the Shoots of a landscape.

@@ -8,7 +8,8 @@ mod table;
 use std::fmt;
 use std::ops::RangeInclusive;
 
-pub use table::{Behavior, CHANGES, NEWER_KINDS, SHOOT_FEATURE_GATES};
+pub(crate) use table::NEWER_KINDS;
+pub use table::{Behavior, CHANGES, SHOOT_FEATURE_GATES};
 
 /// A Gardener 1.x release. The default is [`Self::NEWEST`] without the restrictions added after 1.150.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

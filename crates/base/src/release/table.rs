@@ -79,7 +79,7 @@ pub(super) const RECORDED_MINOR: u64 = 155;
 const UNRELEASED: u64 = KNOWN_MINOR + 1;
 
 /// The kinds that `core.gardener.cloud/v1beta1` has gained since 1.150. Their fields are not validated.
-pub const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
+pub(crate) const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
 
 /// The feature gates that affect only Shoots. Those for profiles are `config::GATES`.
 pub const SHOOT_FEATURE_GATES: &[ShootFeatureGate] = &[

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use cpcap_analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
 use cpcap_analysis::machine_catalog::coverage::CoverageRecorder;
-use cpcap_analysis::neighbors::Neighbors;
+use cpcap_analysis::neighbors::{Neighbors, list_distinct_files};
 use cpcap_analysis::resolution::projects::ProjectFacts;
 use cpcap_analysis::{Manifests, Snapshot};
 use cpcap_base::config::{Operation, Settings};
@@ -247,11 +247,8 @@ impl<'a> LintRequest<'a> {
         if let Some(neighbors) = self.neighbors {
             return self.check_against(neighbors, input, findings);
         }
-        // The context may have another copy of a file in the input.
-        let paths: HashSet<_> = self.input.iter().map(|file| file.source.path()).collect();
-        let mut context = self.context.to_vec();
-        context.retain(|file| !paths.contains(file.source.path()));
-        let [current, base] = [self.input, self.old].map(|files| [files, &context[..]].concat());
+        let current = list_distinct_files(self.input, self.context);
+        let base = [self.old, &current[self.input.len()..]].concat();
         let base = (!self.old.is_empty()).then_some(&base[..]);
         self.check_against(&Neighbors::new(self.sources, &current, base), input, findings);
     }

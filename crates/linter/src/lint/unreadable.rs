@@ -10,7 +10,6 @@ use cpcap_base::model::path::FieldPath;
 use cpcap_gardener::hardware::Size;
 
 use super::relative_path;
-use crate::rules::shoot::disabled_in_place_updates;
 use crate::rules::{self, Evidence, Rule, RuleScope};
 
 /// The unreadable fields of an object, its parent and its stored revision.
@@ -98,10 +97,8 @@ impl UnreadableParts<'_> {
             return false;
         }
         // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
-        // Whether a pool is new is not among those inputs.
         let is_tracked = self.item.object.kind == ObjectKind::Shoot
-            && finding.needs == std::slice::from_ref(&finding.field)
-            && rule.name != disabled_in_place_updates::RULE.name;
+            && finding.needs == std::slice::from_ref(&finding.field);
         rule.scope == RuleScope::Part || is_tracked || !self.hides_dependencies(rule, &path)
     }
 

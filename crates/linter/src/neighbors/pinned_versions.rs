@@ -38,9 +38,9 @@ impl Pin<'_> {
 }
 
 /// The components of an ExtensionProfile, with their versions.
-struct Offer<'a>(Vec<(&'a str, Vec<ExpirableVersion<'a>>)>);
+struct ComponentVersions<'a>(Vec<(&'a str, Vec<ExpirableVersion<'a>>)>);
 
-impl<'a> Offer<'a> {
+impl<'a> ComponentVersions<'a> {
     /// Returns `None` if a placeholder or a syntax error hides a part.
     fn read(profile: InputObject<'a>) -> Option<Self> {
         let read_version = |entry: Cursor<'a>| {
@@ -88,7 +88,7 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
                 .any(|old| old.has_component_of(&pin) && old.version == pin.version);
             // The removal of a pinned version is rejected, and not the Shoot.
             let was_offered = |profile: InputObject<'_>| {
-                let old = neighbors.previous(profile).and_then(Offer::read);
+                let old = neighbors.previous(profile).and_then(ComponentVersions::read);
                 !is_new
                     && check.is_editable(profile)
                     && old.is_some_and(|old| old.find(&pin).is_some())
@@ -96,9 +96,9 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
             if check.covers(is_new)
                 && let Some(profile) = find_profile(neighbors, shoot, pin.extension)
                 && !was_offered(profile)
-                && let Some(offer) = Offer::read(profile)
+                && let Some(components) = ComponentVersions::read(profile)
                 && let Some(report) =
-                    report_pin(&pin, &offer, is_new && knows_history, check.settings.now)
+                    report_pin(&pin, &components, is_new && knows_history, check.settings.now)
             {
                 RULE.object_reporter(item, out).report(report.value(pin.version));
             }
@@ -110,8 +110,8 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
 pub(super) fn check_removed_versions(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     for profile in neighbors.manifests.of_kind(EXTENSION_PROFILE).iter().copied() {
-        let offers = neighbors.previous(profile).and_then(Offer::read).zip(Offer::read(profile));
-        let Some((old, new)) = offers.filter(|_| check.is_editable(profile)) else { continue };
+        let revisions = neighbors.previous(profile).and_then(ComponentVersions::read).zip(ComponentVersions::read(profile));
+        let Some((old, new)) = revisions.filter(|_| check.is_editable(profile)) else { continue };
         let mut versions = BTreeSet::new();
         let mut users = BTreeSet::new();
         for shoot in neighbors.shoots() {
@@ -142,17 +142,18 @@ pub(super) fn check_removed_versions(check: NeighborCheck<'_, '_>, out: &mut Vec
     }
 }
 
-fn report_pin(pin: &Pin<'_>, offer: &Offer<'_>, is_new: bool, now: Time) -> Option<FindingBuilder> {
+fn report_pin(pin: &Pin<'_>, components: &ComponentVersions<'_>, is_new: bool, now: Time) -> Option<FindingBuilder> {
     let report = |message: String| FindingBuilder::new(pin.span, &pin.path, message);
-    let (profile, component) = (quoted(pin.extension), quoted(pin.component));
-    let Some(versions) = offer.list_versions(pin) else {
-        let known = offer.0.iter().map(|(name, _)| *name).collect();
+    let profile = quoted(pin.extension);
+    let component = quoted(pin.component);
+    let Some(versions) = components.list_versions(pin) else {
+        let known = components.0.iter().map(|(name, _)| *name).collect();
         let alternatives = suggest_alternatives(pin.component, "components", &known);
         let message =
             format!("the ExtensionProfile {profile} has no component {component}{alternatives}");
         return Some(report(message).error(ErrorType::Invalid));
     };
-    if let Some(entry) = offer.find(pin) {
+    if let Some(entry) = components.find(pin) {
         let state = entry.classification_at(now);
         let message = format!(
             "version {} of {component} is {}, and cannot be pinned",

@@ -111,7 +111,7 @@ pub(super) fn list_changed_neighbors(
     }
     let mut dependencies = find_references(neighbors, base, request.unread_files);
     dependencies.extend(find_memberships(neighbors, base));
-    dependencies.extend(find_removed_offers(neighbors, base));
+    dependencies.extend(find_removed_extension_profiles(neighbors, base));
     let by_object = dependencies.into_iter().map(|dependency| (dependency.object.id(), dependency));
     let map = SourceMap::new(neighbors.sources);
     let describe = |(_, users): (_, Vec<Dependency<'_>>)| {
@@ -278,7 +278,7 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
 }
 
 /// Finds the removed ExtensionProfiles from which a Shoot pins a version.
-fn find_removed_offers<'a>(
+fn find_removed_extension_profiles<'a>(
     neighbors: &Neighbors<'a>,
     base: &ObjectIndex<'a>,
 ) -> Vec<Dependency<'a>> {

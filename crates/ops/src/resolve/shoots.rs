@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use cpcap_analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use cpcap_analysis::merged::visit_merged;
+use cpcap_analysis::neighbors::{Neighbors, list_distinct_files};
 use cpcap_analysis::profile_errors::{ShootQuestion, UnknownAnswer};
 use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, ProfileObjects, SHOOT_RELEVANT_FIELDS,
@@ -23,6 +24,7 @@ use cpcap_base::yaml;
 use cpcap_gardener::capability::SelectionOutcome;
 use cpcap_gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
 use cpcap_linter::lint::{LintRequest, ValidatedProfiles};
+use cpcap_linter::neighbors::{NeighborScope, check_neighbors};
 
 use crate::maintain::DocumentLocation;
 use crate::resolve::{
@@ -68,7 +70,11 @@ pub fn resolve_fleet<'v, 'a>(
     let has_shoots = landscape.shoots().next().is_some();
     let applied = has_shoots.then(|| stored.apply(snapshot, settings));
     let (rejections, updates) = applied
-        .map(|applied| (group_rejections(&applied.outcome.findings), applied.shoots))
+        .map(|applied| {
+            let mut findings = applied.outcome.findings;
+            findings.extend(check_against_neighbors(snapshot, settings));
+            (group_rejections(&findings), applied.shoots)
+        })
         .unwrap_or_default();
     let updates = updates.landscape();
     let updates: HashMap<_, _> =
@@ -136,6 +142,16 @@ pub fn resolve_fleet<'v, 'a>(
         }
     }
     fleet
+}
+
+/// Checks the Shoots against bindings, Quotas and other related objects, as `lint` does.
+fn check_against_neighbors(snapshot: &Snapshot<'_>, settings: &Settings) -> Vec<Finding> {
+    let input = snapshot.input.files();
+    let files = list_distinct_files(input, snapshot.context.files());
+    let neighbors = Neighbors::new(snapshot.sources, &files, None);
+    let selected = input.iter().map(|file| file.file).collect();
+    let shoots = snapshot.input.items.iter().filter(|item| item.is_shoot());
+    check_neighbors(shoots, &neighbors, NeighborScope::Files(&selected), settings)
 }
 
 /// Lets the result for `item` outlive the merge of its `profile`.

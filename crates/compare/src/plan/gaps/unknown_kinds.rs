@@ -1,5 +1,4 @@
-//! Finds the changed objects of Gardener's API group whose kind cpcap does not validate, because it
-//! is newer than its model.
+//! Finds the changed objects of Gardener's API group whose kind cpcap does not validate.
 
 use std::collections::HashMap;
 
@@ -7,19 +6,22 @@ use cpcap_analysis::landscape::ParsedFile;
 use cpcap_analysis::neighbors::object::{InputObject, list_objects};
 use cpcap_base::coverage::CoverageGap;
 use cpcap_base::finding::{Finding, Origin, Severity};
-use cpcap_base::model::object::{ObjectKind, is_of_group, is_skipped_kind};
-use cpcap_base::release::NEWER_KINDS;
+use cpcap_base::model::object::{ObjectKind, is_of_group};
 use cpcap_base::revisions::Revisions;
 use cpcap_base::source::FileId;
 
 use crate::plan::results::diagnostics::Diagnostic;
+
+/// The kinds whose edits are judged by their effect on Shoots.
+const TRACED_KINDS: [&str; 3] = ["ControllerRegistration", "Project", "SecretBinding"];
 
 /// Returns a gap for each such object that is added, edited or removed.
 pub(in crate::plan) fn find_unchecked_objects<'a>(
     files: Revisions<&'a [ParsedFile<'a>]>,
     is_selected: impl Fn(FileId) -> bool,
 ) -> Vec<Diagnostic> {
-    let (old, new) = (list_unknown(files.old), list_unknown(files.new));
+    let old = list_unknown(files.old);
+    let new = list_unknown(files.new);
     let identify = |object: &InputObject<'a>| (object.kind, object.namespace, object.name);
     let mut previous: HashMap<_, Vec<_>> = HashMap::new();
     for object in &old {
@@ -44,7 +46,7 @@ pub(in crate::plan) fn find_unchecked_objects<'a>(
 fn list_unknown<'a>(files: &'a [ParsedFile<'a>]) -> Vec<InputObject<'a>> {
     let is_unknown = |object: &InputObject<'_>| {
         ObjectKind::from_name(object.kind).is_none()
-            && (NEWER_KINDS.contains(&object.kind) || !is_skipped_kind(object.kind))
+            && !TRACED_KINDS.contains(&object.kind)
             && is_of_group(*object.get("apiVersion").string())
     };
     files.iter().flat_map(list_objects).filter(is_unknown).collect()

@@ -199,13 +199,14 @@ fn validate_cri_name(name: ShootField<'_>) {
 /// On update, the gate is checked only for new pools, and not if the Shoot was workerless.
 fn validate_in_place_gate(context: &ValidationContext<'_, '_>, pool: Pool<'_>) {
     let request = &context.request;
-    let is_new = |old: &[Worker<'_>]| {
-        !old.is_empty() && old.iter().all(|worker| *worker.name != *pool.defaulted.name)
+    let is_new = |old: ShootField<'_>| {
+        let name = pool.get("name").text();
+        !old.is_empty() && old.items().all(|worker| worker.get("name").text() != name)
     };
     if !request.gates.in_place
         && !request.is_stored
         && pool.is_in_place()
-        && request.old.is_none_or(|old| is_new(&old.defaulted.workers))
+        && context.old.as_ref().is_none_or(|old| is_new(old.workers))
     {
         let message = format!(
             "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",

@@ -25,7 +25,8 @@ pub(super) fn validate_node_counts(pool: Pool<'_>) {
         return;
     }
     check_rows(pool.field, NODE_COUNTS);
-    let (minimum, maximum) = (pool.get("minimum"), pool.get("maximum"));
+    let minimum = pool.get("minimum");
+    let maximum = pool.get("maximum");
     if maximum.integer().unwrap_or(0) < minimum.integer().unwrap_or(0) {
         let message =
             format!("the `maximum` of {} is below its `minimum` of {least}", pool.describe());
