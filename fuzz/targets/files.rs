@@ -359,7 +359,7 @@ fn settings_file(tape: &mut Tape<'_>) -> String {
             let key = if tape.chance(60) {
                 tape.pick(&["paths", "all", "VersionClassificationLifecycle", "x"])
             } else {
-                tape.pick(&file::KEYS)
+                tape.pick(&file::list_keys::<file::Configuration>())
             };
             map.insert(key.to_owned(), value(tape, depth));
         }

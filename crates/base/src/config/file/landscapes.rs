@@ -1,18 +1,16 @@
 //! The `landscapes` section: the sources that make up each Gardener installation.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use crate::config::file::read::{ConfigEntry, ConfigParser};
+use crate::config::file::schema::{ExtraFieldsSchema, SourceSchema, Texts, Version};
+use crate::config::file::section::{Section, Setting};
 use crate::field_evidence::DeclaredField;
 use crate::model::cursor::Spanned;
 use crate::release::GardenerRelease;
 use crate::yaml::{NodeId, NodeValue};
 
-const LANDSCAPE_KEYS: [&str; 7] =
-    ["name", "sources", "stored", "variables", "gardener-version", "feature-gates", "extra-fields"];
 const SOURCE_KEYS: [&str; 5] = ["path", "kustomize", "helm", "flux", "argo-cd"];
-const HELM_KEYS: [&str; 6] =
-    ["chart", "values", "release", "namespace", "kube-version", "api-versions"];
 
 /// A Gardener installation. References between objects resolve within it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -70,6 +68,131 @@ pub struct HelmRelease {
     pub api_versions: Vec<String>,
 }
 
+/// Where Argo CD Applications are defined.
+#[derive(Default)]
+pub(super) struct Applications {
+    path: Option<String>,
+    destination: Option<String>,
+}
+
+impl Section for LandscapeConfig {
+    const NAME: &str = "Landscape";
+    const DESCRIPTION: &str = "A Gardener installation.";
+    const PREFIX: &str = "landscapes[].";
+    const SETTINGS: &[Setting<Self>] = &[
+        Setting::required::<String>(
+            "name",
+            "The name that `--landscape` selects.",
+            |parser, node, field, landscape| {
+                landscape.name = parser.identifier(node, field).unwrap_or_default();
+            },
+        ),
+        Setting::required::<Vec<SourceSchema>>(
+            "sources",
+            "Where the manifests come from. Paths are relative to this file, and may be globs.",
+            |parser, node, field, landscape| {
+                landscape.sources = parser.manifest_sources(node, field);
+            },
+        ),
+        Setting::optional::<Texts>(
+            "stored",
+            "Exports of this landscape's garden cluster, in addition to the top-level `stored`.",
+            |parser, node, field, landscape| {
+                landscape.stored = parser.strings(node, field, "paths");
+            },
+        ),
+        Setting::optional::<serde_json::Map<String, serde_json::Value>>(
+            "variables",
+            "Values for `${NAME}`, `${NAME:=default}` and other placeholders.",
+            |parser, node, field, landscape| {
+                landscape.variables = Some(parser.variables(node, field));
+            },
+        ),
+        Setting::optional::<Version>(
+            "gardener-version",
+            "Overrides the top-level `gardener-version`.",
+            |parser, node, field, landscape| {
+                landscape.gardener_release = parser.version(node, field);
+            },
+        ),
+        Setting::optional::<BTreeMap<String, bool>>(
+            "feature-gates",
+            "Applied after the top-level `feature-gates`.",
+            |parser, node, field, landscape| landscape.feature_gates = parser.gates(node, field),
+        ),
+        Setting::optional::<ExtraFieldsSchema>(
+            "extra-fields",
+            "Added to the top-level `extra-fields`.",
+            |parser, node, field, landscape| {
+                landscape.extra_fields = parser.extra_fields(node, field);
+            },
+        ),
+    ];
+}
+
+impl Section for HelmRelease {
+    const NAME: &str = "HelmRelease";
+    const DESCRIPTION: &str = "The arguments of `helm template`.";
+    const PREFIX: &str = "landscapes[].sources[].helm.";
+    const SETTINGS: &[Setting<Self>] = &[
+        Setting::required::<String>(
+            "chart",
+            "The chart directory or archive.",
+            |parser, node, field, release| {
+                release.chart = parser.string(node, field, "a path").unwrap_or_default();
+            },
+        ),
+        Setting::optional::<Texts>(
+            "values",
+            "Values files. Later files take precedence. One may be a glob, for one release per \
+             match.",
+            |parser, node, field, release| release.values = parser.texts(node, field, "paths"),
+        ),
+        Setting::optional::<String>(
+            "release",
+            "The release name. Default: `release-name`.",
+            |parser, node, field, release| release.release = parser.identifier(node, field),
+        ),
+        Setting::optional::<String>(
+            "namespace",
+            "The release namespace. Default: `default`.",
+            |parser, node, field, release| release.namespace = parser.identifier(node, field),
+        ),
+        Setting::optional::<Version>(
+            "kube-version",
+            "The Kubernetes version that the chart sees, such as \"1.33.0\".",
+            |parser, node, field, release| release.kube_version = parser.identifier(node, field),
+        ),
+        Setting::optional::<Texts>(
+            "api-versions",
+            "API versions that the chart sees in addition to those of Kubernetes and Gardener.",
+            |parser, node, field, release| {
+                release.api_versions = parser.texts(node, field, "API versions");
+            },
+        ),
+    ];
+}
+
+impl Section for Applications {
+    const NAME: &str = "SelectedApplications";
+    const DESCRIPTION: &str = "The Applications for one cluster.";
+    const PREFIX: &str = "landscapes[].sources[].argo-cd.";
+    const SETTINGS: &[Setting<Self>] = &[
+        Setting::required::<String>(
+            "path",
+            "The directory or file.",
+            |parser, node, field, found| found.path = parser.string(node, field, "a path"),
+        ),
+        Setting::optional::<String>(
+            "destination",
+            "Selects the Applications with this `destination.name` or `destination.server`.",
+            |parser, node, field, found| {
+                found.destination = parser.string(node, field, "a cluster's name or address");
+            },
+        ),
+    ];
+}
+
 impl ConfigParser<'_, '_> {
     pub(super) fn landscapes(&mut self, node: NodeId, field: &str) -> Vec<LandscapeConfig> {
         let mut names = HashSet::new();
@@ -86,32 +209,22 @@ impl ConfigParser<'_, '_> {
     }
 
     fn landscape(&mut self, item: NodeId, field: &str) -> LandscapeConfig {
-        let mut landscape = LandscapeConfig::default();
-        for ConfigEntry { key, node, span } in self.entries(item, field, &LANDSCAPE_KEYS) {
-            let path = format!("{field}.{key}");
-            match key {
-                "name" => landscape.name = self.identifier(node, &path).unwrap_or_default(),
-                "sources" => {
-                    let items = self.list_items(node, &path);
-                    if items.is_empty() {
-                        self.problem(span, &path, "a landscape needs at least one source");
-                    }
-                    for (item, path) in items {
-                        landscape.sources.extend(self.manifest_source(item, &path));
-                    }
-                }
-                "extra-fields" => landscape.extra_fields = self.extra_fields(node, &path),
-                "stored" => landscape.stored = self.strings(node, &path, "paths"),
-                "variables" => landscape.variables = Some(self.variables(node, &path)),
-                "gardener-version" => landscape.gardener_release = self.version(node, &path),
-                _ => landscape.feature_gates = self.gates(node, &path),
-            }
+        let landscape: LandscapeConfig = self.section(item, field);
+        if let Some(sources) = self.tree.get(item, "sources")
+            && self.tree.items(sources.value).is_empty()
+        {
+            let message = "a landscape needs at least one source";
+            self.problem(self.tree.span(sources.key), &format!("{field}.sources"), message);
         }
-        self.require(item, field, &["name", "sources"]);
         let minor = landscape.gardener_release.map(|release| release.minor());
         let path = format!("{field}.feature-gates");
         self.validate_gates(&landscape.feature_gates, &path, minor);
         landscape
+    }
+
+    fn manifest_sources(&mut self, list: NodeId, field: &str) -> Vec<ManifestSource> {
+        let items = self.list_items(list, field).into_iter();
+        items.filter_map(|(item, path)| self.manifest_source(item, &path)).collect()
     }
 
     fn manifest_source(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
@@ -127,50 +240,21 @@ impl ConfigParser<'_, '_> {
             "flux" => self.string(node, &path, "a path").map(ManifestSource::Flux),
             "argo-cd" => self.applications(node, &path),
             "kustomize" => self.string(node, &path, "a directory").map(ManifestSource::Kustomize),
-            _ => Some(ManifestSource::Helm(self.helm_release(node, &path))),
+            _ => Some(ManifestSource::Helm(self.section(node, &path))),
         }
     }
 
     fn applications(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
-        let mut path = None;
-        let mut destination = None;
-        if self.tree.value(item) == NodeValue::Mapping {
-            for ConfigEntry { key, node, .. } in self.entries(item, field, &["path", "destination"])
-            {
-                let field = format!("{field}.{key}");
-                match key {
-                    "path" => path = self.string(node, &field, "a path"),
-                    _ => destination = self.string(node, &field, "a cluster's name or address"),
-                }
-            }
-            self.require(item, field, &["path"]);
+        let Applications { path, destination } = if self.tree.value(item) == NodeValue::Mapping {
+            self.section(item, field)
         } else {
-            path = self.string(item, field, "a path");
-        }
+            Applications { path: self.string(item, field, "a path"), destination: None }
+        };
         Some(ManifestSource::ArgoCd { path: path?, destination })
     }
 
-    fn helm_release(&mut self, item: NodeId, field: &str) -> HelmRelease {
-        let mut release = HelmRelease::default();
-        for ConfigEntry { key, node, .. } in self.entries(item, field, &HELM_KEYS) {
-            let path = format!("{field}.{key}");
-            match key {
-                "chart" => release.chart = self.string(node, &path, "a path").unwrap_or_default(),
-                "values" => {
-                    let files = self.strings(node, &path, "paths");
-                    release.values = files.into_iter().map(|file| file.value).collect();
-                }
-                "kube-version" => release.kube_version = self.identifier(node, &path),
-                "api-versions" => {
-                    let versions = self.strings(node, &path, "API versions");
-                    release.api_versions = versions.into_iter().map(|text| text.value).collect();
-                }
-                "release" => release.release = self.identifier(node, &path),
-                _ => release.namespace = self.identifier(node, &path),
-            }
-        }
-        self.require(item, field, &["chart"]);
-        release
+    fn texts(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<String> {
+        self.strings(node, field, expected).into_iter().map(|text| text.value).collect()
     }
 
     fn variables(&mut self, map: NodeId, field: &str) -> Vec<(String, String)> {

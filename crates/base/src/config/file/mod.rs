@@ -5,7 +5,9 @@ mod extra_fields;
 mod landscapes;
 mod policy;
 mod read;
+mod root;
 mod schema;
+mod section;
 
 use std::fmt;
 
@@ -19,9 +21,13 @@ use crate::source::Span;
 
 pub use catalog_capabilities::ConfiguredMapping;
 pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
-pub use policy::{AcceptedRisk, CheckPolicy};
-pub use read::{KEYS, ValueParsers, read_configuration};
-pub use schema::Schema;
+pub use policy::{ACCEPT, ALLOW_MISSING, AcceptedRisk, CREATE_ONLY, CheckPolicy};
+pub use read::{ValueParsers, read_configuration};
+pub use root::{APPLY_MODE, EXTRA_FIELDS, FEATURE_GATES};
+pub use section::{Setting, list_keys};
+
+/// The JSON Schema of the file.
+pub type Schema = section::SectionSchema<Configuration>;
 
 /// The name of the file.
 pub const NAME: &str = ".cpcap.yaml";

@@ -1,7 +1,11 @@
 //! The `check` section: which risks fail `cpcap check`.
 
 use crate::config::file::Configuration;
-use crate::config::file::read::{ConfigEntry, ConfigParser};
+use crate::config::file::read::ConfigParser;
+use crate::config::file::schema::{
+    FailingRiskSchema, MissingHalfSchema, PurposeSchema, RiskSchema, ShootSelectionSchema, Texts,
+};
+use crate::config::file::section::{Section, SectionSchema, Setting};
 use crate::config::risk::{RISK_NAMES, RiskKind};
 use crate::config::shoot_pattern::find_mistake;
 use crate::model::cursor::Spanned;
@@ -9,19 +13,8 @@ use crate::model::shoot::SHOOT_PURPOSES;
 use crate::model::time::Time;
 use crate::yaml::{NodeId, NodeValue};
 
-const POLICY_KEYS: [&str; 8] = [
-    "fail-on",
-    "forced-upgrade-days",
-    "deny-node-replacement",
-    "protect",
-    "accept",
-    "allow-missing",
-    "create-only",
-    "promotion-order",
-];
 /// Stands for the risks that fail by default, in `fail-on`.
 pub(super) const DEFAULT_RISKS: &str = "default";
-const ACCEPTANCE_KEYS: [&str; 6] = ["risk", "reason", "landscape", "shoots", "entries", "until"];
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,55 +89,169 @@ pub struct AcceptedRisk {
     pub until: Option<Time>,
 }
 
+pub const ACCEPT: Setting<CheckPolicy> = Setting::optional::<Vec<SectionSchema<AcceptedRisk>>>(
+    "accept",
+    "Intended risks.",
+    |parser, node, field, policy| policy.accept = parser.accepted_risks(node, field),
+);
+pub const ALLOW_MISSING: Setting<CheckPolicy> = Setting::optional::<Vec<MissingHalfSchema>>(
+    "allow-missing",
+    "Passes a change although these objects are not in the input, and lists what was \
+             not checked.",
+    |parser, node, field, policy| policy.allow_missing = parser.allow_missing(node, field),
+);
+pub const CREATE_ONLY: Setting<CheckPolicy> = Setting::optional::<Texts>(
+    "create-only",
+    "Files whose Shoots are created anew and never updated, in `.gitignore` syntax.",
+    |parser, node, field, policy| policy.create_only = parser.patterns(node, field),
+);
+
+impl Section for CheckPolicy {
+    const NAME: &str = "Policy";
+    const DESCRIPTION: &str = "Decides which risks to existing Shoots fail `cpcap check`.";
+    const PREFIX: &str = "check.";
+    const SETTINGS: &[Setting<Self>] = &[
+        Setting::optional::<Vec<FailingRiskSchema>>(
+            "fail-on",
+            "The risks that fail the check. Default: all but `unbootable`, and those that need \
+             `protect` or `deny-node-replacement`. To add to those, list `default`.",
+            |parser, node, field, policy| policy.fail_on = parser.failing_risks(node, field),
+        ),
+        Setting::optional::<u16>(
+            "forced-upgrade-days",
+            "A newly forced upgrade fails if it is due within this number of days. Default: 14.",
+            |parser, node, field, policy| {
+                let days = parser.parsed(node, field, "a number of days", |text| text.parse().ok());
+                policy.forced_upgrade_days = days.unwrap_or(policy.forced_upgrade_days);
+            },
+        ),
+        Setting::optional::<ShootSelectionSchema>(
+            "deny-node-replacement",
+            "Whether every node replacement fails as the risk `nodesReplaced`, and every \
+             removal of a pool as `poolRemoved`. Default: false.",
+            |parser, node, field, policy| {
+                policy.deny_node_replacement = parser.shoot_selection(node, field);
+            },
+        ),
+        Setting::optional::<SectionSchema<ProtectedShoots>>(
+            "protect",
+            "The Shoots in which removals, hibernation and hazards need approval. Default: \
+             none.",
+            |parser, node, field, policy| policy.protect = parser.protected_shoots(node, field),
+        ),
+        ACCEPT,
+        ALLOW_MISSING,
+        CREATE_ONLY,
+        Setting::optional::<Vec<String>>(
+            "promotion-order",
+            "Landscapes in the order in which a version becomes supported, such as `[dev, \
+             canary, live]`. Skipping one is the risk `stageSkipped`.",
+            |parser, node, field, policy| {
+                policy.promotion_order = parser.strings(node, field, "landscape names");
+            },
+        ),
+    ];
+}
+
+impl Section for ProtectedShoots {
+    const NAME: &str = "ProtectedShoots";
+    const DESCRIPTION: &str = "Selects the Shoots that match either list.";
+    const PREFIX: &str = "check.protect.";
+    const SETTINGS: &[Setting<Self>] = &[
+        Setting::optional::<Vec<PurposeSchema>>(
+            "purposes",
+            "Values of `spec.purpose`, in either revision or in the stored Shoot.",
+            |parser, node, field, protected| protected.purposes = parser.purposes(node, field),
+        ),
+        Setting::optional::<Vec<String>>(
+            "shoots",
+            "Globs for the name or `namespace/name`.",
+            |parser, node, field, protected| protected.shoots = parser.shoot_patterns(node, field),
+        ),
+        Setting::optional::<bool>(
+            "exposure",
+            "Whether `accessOpened` and `audienceChanged` are risks for these Shoots. The \
+             default is false.",
+            |parser, node, field, protected| match parser.tree.value(node) {
+                NodeValue::Bool(value) => protected.exposure = value,
+                _ => parser.problem(parser.tree.span(node), field, "expected true or false"),
+            },
+        ),
+    ];
+}
+
+impl Section for AcceptedRisk {
+    const NAME: &str = "AcceptedRisk";
+    const DESCRIPTION: &str = "A risk that is intended.";
+    const PREFIX: &str = "check.accept[].";
+    const SETTINGS: &[Setting<Self>] = &[
+        Setting::required::<RiskSchema>(
+            "risk",
+            "The risk to accept.",
+            |parser, node, field, accepted| {
+                accepted.risk = parser.risk(node, field).unwrap_or_default();
+            },
+        ),
+        Setting::required::<String>(
+            "reason",
+            "The justification, which the report quotes.",
+            |parser, node, field, accepted| {
+                accepted.reason = parser.string(node, field, "a reason").unwrap_or_default();
+            },
+        ),
+        Setting::optional::<String>(
+            "landscape",
+            "Restricts the entry to one landscape.",
+            |parser, node, field, accepted| {
+                accepted.landscape = parser.landscape_reference(node, field);
+            },
+        ),
+        Setting::optional::<Vec<String>>(
+            "shoots",
+            "Restricts the entry to Shoots whose name or `namespace/name` matches a glob.",
+            |parser, node, field, accepted| {
+                accepted.shoots = Some(parser.shoot_patterns(node, field));
+            },
+        ),
+        Setting::optional::<Vec<String>>(
+            "entries",
+            "Restricts the entry to profile entries whose Shoots are not in the input. Each \
+             item is a glob for a path such as `aws/kubernetes/1.34.3`.",
+            |parser, node, field, accepted| {
+                accepted.entries = Some(parser.entry_patterns(node, field));
+            },
+        ),
+        Setting::optional::<String>(
+            "until",
+            "The last day on which the entry applies.",
+            |parser, node, field, accepted| accepted.until = parser.date(node, field),
+        ),
+    ];
+}
+
 impl ConfigParser<'_, '_> {
-    pub(super) fn policy(&mut self, map: NodeId, field: &str) -> CheckPolicy {
-        let mut policy = CheckPolicy::default();
-        for ConfigEntry { key, node, .. } in self.entries(map, field, &POLICY_KEYS) {
-            let path = format!("{field}.{key}");
-            match key {
-                "fail-on" => {
-                    policy.fail_on = self
-                        .list_items(node, &path)
-                        .into_iter()
-                        .flat_map(|(item, path)| match self.tree.value(item) {
-                            NodeValue::String(DEFAULT_RISKS) => CheckPolicy::default().fail_on,
-                            _ => Vec::from_iter(self.risk(item, &path)),
-                        })
-                        .collect();
-                }
-                "deny-node-replacement" => {
-                    policy.deny_node_replacement = match self.tree.value(node) {
-                        NodeValue::Bool(true) => glob::Pattern::new("*").into_iter().collect(),
-                        NodeValue::Bool(false) => Vec::new(),
-                        NodeValue::Sequence => self.shoot_patterns(node, &path),
-                        _ => {
-                            let message = "expected true, false or a list of Shoot patterns";
-                            self.problem(self.tree.span(node), &path, message);
-                            Vec::new()
-                        }
-                    };
-                }
-                "protect" => policy.protect = self.protected_shoots(node, &path),
-                "allow-missing" => policy.allow_missing = self.allow_missing(node, &path),
-                "create-only" => policy.create_only = self.patterns(node, &path),
-                "promotion-order" => {
-                    policy.promotion_order = self.strings(node, &path, "landscape names");
-                }
-                "forced-upgrade-days" => {
-                    let days =
-                        self.parsed(node, &path, "a number of days", |text| text.parse().ok());
-                    policy.forced_upgrade_days = days.unwrap_or(policy.forced_upgrade_days);
-                }
-                _ => {
-                    policy.accept = self
-                        .list_items(node, &path)
-                        .into_iter()
-                        .map(|(item, path)| self.accepted_risk(item, &path))
-                        .collect();
-                }
+    fn failing_risks(&mut self, list: NodeId, field: &str) -> Vec<&'static str> {
+        let mut risks = Vec::new();
+        for (item, path) in self.list_items(list, field) {
+            match self.tree.value(item) {
+                NodeValue::String(DEFAULT_RISKS) => risks.extend(CheckPolicy::default().fail_on),
+                _ => risks.extend(self.risk(item, &path)),
             }
         }
-        policy
+        risks
+    }
+
+    fn shoot_selection(&mut self, node: NodeId, field: &str) -> Vec<glob::Pattern> {
+        match self.tree.value(node) {
+            NodeValue::Bool(true) => glob::Pattern::new("*").into_iter().collect(),
+            NodeValue::Bool(false) => Vec::new(),
+            NodeValue::Sequence => self.shoot_patterns(node, field),
+            _ => {
+                let message = "expected true, false or a list of Shoot patterns";
+                self.problem(self.tree.span(node), field, message);
+                Vec::new()
+            }
+        }
     }
 
     /// Without `landscapes`, the names come from `--rendered` or from discovery.
@@ -180,33 +287,18 @@ impl ConfigParser<'_, '_> {
     }
 
     fn protected_shoots(&mut self, map: NodeId, field: &str) -> ProtectedShoots {
-        let mut protected = ProtectedShoots::default();
-        for ConfigEntry { key, node, .. } in
-            self.entries(map, field, &["purposes", "shoots", "exposure"])
-        {
-            let path = format!("{field}.{key}");
-            if key == "exposure" {
-                match self.tree.value(node) {
-                    NodeValue::Bool(value) => protected.exposure = value,
-                    _ => self.problem(self.tree.span(node), &path, "expected true or false"),
-                }
-                continue;
-            }
-            if key == "shoots" {
-                protected.shoots = self.shoot_patterns(node, &path);
-                continue;
-            }
-            let expected = format!("one of {}", SHOOT_PURPOSES.join(", "));
-            for (item, path) in self.list_items(node, &path) {
-                protected.purposes.extend(self.parsed(item, &path, &expected, |text| {
-                    SHOOT_PURPOSES.iter().copied().find(|name| *name == text)
-                }));
-            }
-        }
+        let protected: ProtectedShoots = self.section(map, field);
         if protected.exposure && protected.purposes.is_empty() && protected.shoots.is_empty() {
             self.problem(self.tree.span(map), field, "`exposure` needs `purposes` or `shoots`");
         }
         protected
+    }
+
+    fn purposes(&mut self, list: NodeId, field: &str) -> Vec<&'static str> {
+        let expected = format!("one of {}", SHOOT_PURPOSES.join(", "));
+        let parse = |text: &str| SHOOT_PURPOSES.iter().copied().find(|name| *name == text);
+        let items = self.list_items(list, field).into_iter();
+        items.filter_map(|(item, path)| self.parsed(item, &path, &expected, parse)).collect()
     }
 
     fn allow_missing(&mut self, node: NodeId, field: &str) -> AllowMissing {
@@ -226,36 +318,29 @@ impl ConfigParser<'_, '_> {
         allowed
     }
 
-    fn accepted_risk(&mut self, item: NodeId, field: &str) -> AcceptedRisk {
-        let mut accepted = AcceptedRisk::default();
-        for ConfigEntry { key, node, .. } in self.entries(item, field, &ACCEPTANCE_KEYS) {
-            let path = format!("{field}.{key}");
-            match key {
-                "risk" => accepted.risk = self.risk(node, &path).unwrap_or_default(),
-                "reason" => {
-                    accepted.reason = self.string(node, &path, "a reason").unwrap_or_default();
-                }
-                "landscape" => {
-                    accepted.landscape = self.string(node, &path, "a landscape name");
-                    let name = accepted.landscape.clone();
-                    self.landscape_references
-                        .extend(name.map(|name| Spanned::new(name, self.tree.span(node))));
-                }
-                "shoots" => accepted.shoots = Some(self.shoot_patterns(node, &path)),
-                "entries" => accepted.entries = Some(self.entry_patterns(node, &path)),
-                _ => {
-                    accepted.until =
-                        self.parsed(node, &path, "a date such as 2027-01-31", |text| {
-                            Time::parse(&format!("{text}T00:00:00Z")).ok()
-                        });
-                }
+    fn accepted_risks(&mut self, list: NodeId, field: &str) -> Vec<AcceptedRisk> {
+        let mut risks = Vec::new();
+        for (item, path) in self.list_items(list, field) {
+            let accepted: AcceptedRisk = self.section(item, &path);
+            if accepted.shoots.is_some() && accepted.entries.is_some() {
+                let message = "expected `shoots` or `entries`, found both";
+                self.problem(self.tree.span(item), &path, message);
             }
+            risks.push(accepted);
         }
-        self.require(item, field, &["risk", "reason"]);
-        if accepted.shoots.is_some() && accepted.entries.is_some() {
-            self.problem(self.tree.span(item), field, "expected `shoots` or `entries`, found both");
-        }
-        accepted
+        risks
+    }
+
+    fn landscape_reference(&mut self, node: NodeId, field: &str) -> Option<String> {
+        let name = self.string(node, field, "a landscape name")?;
+        self.landscape_references.push(Spanned::new(name.clone(), self.tree.span(node)));
+        Some(name)
+    }
+
+    fn date(&mut self, node: NodeId, field: &str) -> Option<Time> {
+        self.parsed(node, field, "a date such as 2027-01-31", |text| {
+            Time::parse(&format!("{text}T00:00:00Z")).ok()
+        })
     }
 
     fn entry_patterns(&mut self, list: NodeId, field: &str) -> Vec<glob::Pattern> {

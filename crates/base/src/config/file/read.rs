@@ -1,6 +1,6 @@
 //! Converts a configuration file's YAML tree to settings. Invalid values are reported and omitted.
 
-use crate::config::file::{ConfigProblem, Configuration, PathOverride, RuleChoice};
+use crate::config::file::{ConfigProblem, Configuration, FEATURE_GATES, PathOverride};
 use crate::config::{ProviderRules, validate_gate_release};
 use crate::deployment::ApplyMode;
 use crate::finding::Severity;
@@ -11,31 +11,6 @@ use crate::release::GardenerRelease;
 use crate::secrets::{ManifestText, ValueContext};
 use crate::source::Span;
 use crate::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
-
-/// The keys of the file, in the order of its documentation.
-pub const KEYS: [&str; 19] = [
-    "select",
-    "ignore",
-    "severity",
-    "deny",
-    "level",
-    "gardener-version",
-    "feature-gates",
-    "provider-rules",
-    "with",
-    "exclude",
-    "baseline",
-    "overrides",
-    "apply-mode",
-    "extra-fields",
-    "landscapes",
-    "check",
-    "stored",
-    "machine-catalog",
-    "catalog-capabilities",
-];
-/// The keys of an override.
-pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 
 /// Parsers for values whose validity is known only to higher layers.
 #[derive(Clone, Copy, Debug)]
@@ -55,11 +30,10 @@ pub fn read_configuration(
     text: &str,
     parsers: ValueParsers,
 ) -> (Configuration, Vec<ConfigProblem>) {
-    let mut file = Configuration::default();
     let Some((document, root)) =
         documents.first().and_then(|document| Some((document, document.tree.root()?)))
     else {
-        return (file, Vec::new());
+        return (Configuration::default(), Vec::new());
     };
     let mut parser = ConfigParser {
         tree: &document.tree,
@@ -77,7 +51,10 @@ pub fn read_configuration(
             "a configuration file must contain a single YAML document",
         );
     }
-    parser.read_root(root, &mut file);
+    let mut file: Configuration = parser.section(root, "");
+    // Gates are checked last, because the version may follow them in the file.
+    let minor = file.gardener_release.map(|release| release.minor());
+    parser.validate_gates(&file.feature_gates, FEATURE_GATES.key(), minor);
     parser.validate_promotion_order(&file);
     parser.validate_landscape_references(&file);
     file.warnings = parser.warnings;
@@ -117,44 +94,6 @@ impl<'t> ConfigParser<'t, '_> {
             message,
             help: help.map(str::to_owned),
         });
-    }
-
-    fn read_root(&mut self, root: NodeId, file: &mut Configuration) {
-        for ConfigEntry { key, node, .. } in self.entries(root, "", &KEYS) {
-            match key {
-                "select" => file.rules.select = self.selectors(node, key),
-                "ignore" => file.rules.ignore = self.selectors(node, key),
-                "severity" => file.rules.severity = self.severities(node, key),
-                "deny" => file.deny = self.level(node, key),
-                "level" => file.level = self.level(node, key),
-                "gardener-version" => file.gardener_release = self.version(node, key),
-                "feature-gates" => file.feature_gates = self.gates(node, key),
-                "provider-rules" => file.provider_rules = self.provider(node, key),
-                "with" => file.with = self.strings(node, key, "paths"),
-                "exclude" => file.exclude = self.patterns(node, key),
-                "baseline" => {
-                    let path = self.scalar(node, key, "a path");
-                    file.baseline = path.map(|path| Spanned::new(path.value.to_owned(), path.span));
-                }
-                "apply-mode" => file.apply_mode = self.apply_mode(node, key),
-                "extra-fields" => file.extra_fields = self.extra_fields(node, key),
-                "landscapes" => file.landscapes = self.landscapes(node, key),
-                "stored" => file.stored = self.strings(node, key, "paths"),
-                "machine-catalog" => {
-                    file.machine_catalogs = self.strings(node, key, "paths");
-                }
-                "catalog-capabilities" => {
-                    file.catalog_capabilities = self.catalog_capabilities(node, key);
-                }
-                "check" => file.policy = self.policy(node, key),
-                "overrides" => file.overrides = self.overrides(node, key),
-                // `entries` has reported any other key.
-                _ => {}
-            }
-        }
-        // Gates are checked last, because the version may follow them in the file.
-        let minor = file.gardener_release.map(|release| release.minor());
-        self.validate_gates(&file.feature_gates, "feature-gates", minor);
     }
 
     /// Reports the gates that Gardener 1.`minor` does not have yet.
@@ -243,7 +182,7 @@ impl<'t> ConfigParser<'t, '_> {
         Some(Spanned::new(text, span))
     }
 
-    fn apply_mode(&mut self, node: NodeId, field: &str) -> Option<Spanned<ApplyMode>> {
+    pub(super) fn apply_mode(&mut self, node: NodeId, field: &str) -> Option<Spanned<ApplyMode>> {
         let name = self.scalar(node, field, "an apply mode")?;
         let mode = ApplyMode::from_name(name.value);
         if mode.is_none() {
@@ -272,15 +211,6 @@ impl<'t> ConfigParser<'t, '_> {
         items.map(|(index, item)| (*item, format!("{field}[{index}]"))).collect()
     }
 
-    /// Reports each of `keys` that a map lacks.
-    pub(super) fn require(&mut self, map: NodeId, field: &str, keys: &[&str]) {
-        for key in keys {
-            if self.tree.get(map, key).is_none() {
-                self.problem(self.tree.span(map), field, format!("`{key}` is required"));
-            }
-        }
-    }
-
     /// Accepts a list of scalars or a single scalar.
     fn scalars(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<Spanned<&'t str>> {
         match self.tree.value(node) {
@@ -306,7 +236,7 @@ impl<'t> ConfigParser<'t, '_> {
             .collect()
     }
 
-    fn selectors(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
+    pub(super) fn selectors(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
         self.validated_strings(node, field, "rules or groups", self.parsers.selector)
     }
 
@@ -339,7 +269,11 @@ impl<'t> ConfigParser<'t, '_> {
         values
     }
 
-    fn severities(&mut self, map: NodeId, field: &str) -> Vec<Spanned<(String, Severity)>> {
+    pub(super) fn severities(
+        &mut self,
+        map: NodeId,
+        field: &str,
+    ) -> Vec<Spanned<(String, Severity)>> {
         let mut severities = Vec::new();
         for ConfigEntry { key, span, node } in self.entries(map, field, &[]) {
             let path = format!("{field}.{key}");
@@ -353,7 +287,7 @@ impl<'t> ConfigParser<'t, '_> {
         severities
     }
 
-    fn level(&mut self, node: NodeId, field: &str) -> Option<Spanned<Severity>> {
+    pub(super) fn level(&mut self, node: NodeId, field: &str) -> Option<Spanned<Severity>> {
         let scalar = self.scalar(node, field, "error, warning or note")?;
         let level = Severity::ALL.into_iter().find(|severity| severity.as_str() == scalar.value);
         if level.is_none() {
@@ -387,7 +321,7 @@ impl<'t> ConfigParser<'t, '_> {
         }
     }
 
-    fn provider(&mut self, node: NodeId, field: &str) -> Option<Spanned<ProviderRules>> {
+    pub(super) fn provider(&mut self, node: NodeId, field: &str) -> Option<Spanned<ProviderRules>> {
         let scalar = self.scalar(node, field, "own, off or a type such as aws")?;
         let rules = match scalar.value {
             "own" => Ok(ProviderRules::ByType),
@@ -415,7 +349,7 @@ impl<'t> ConfigParser<'t, '_> {
         gates
     }
 
-    fn overrides(&mut self, node: NodeId, field: &str) -> Vec<PathOverride> {
+    pub(super) fn overrides(&mut self, node: NodeId, field: &str) -> Vec<PathOverride> {
         if !matches!(self.tree.value(node), NodeValue::Sequence | NodeValue::Null) {
             let help = "such as\n- paths: [legacy/]\n  ignore: [design]";
             let message = "`overrides` must be a list of entries with `paths`".to_owned();
@@ -426,22 +360,11 @@ impl<'t> ConfigParser<'t, '_> {
     }
 
     fn path_override(&mut self, item: NodeId, field: &str) -> PathOverride {
-        let mut paths = Vec::new();
-        let mut rules = RuleChoice::default();
-        let mut lacks_paths = true;
-        for ConfigEntry { key, node, .. } in self.entries(item, field, &OVERRIDE_KEYS) {
-            let path = format!("{field}.{key}");
-            match key {
-                "select" => rules.select = self.selectors(node, &path),
-                "ignore" => rules.ignore = self.selectors(node, &path),
-                "severity" => rules.severity = self.severities(node, &path),
-                _ => {
-                    lacks_paths = self.tree.items(node).is_empty()
-                        && !matches!(self.tree.value(node), NodeValue::String(_));
-                    paths = self.patterns(node, &path);
-                }
-            }
-        }
+        let entry = self.partial_section(item, field);
+        let lacks_paths = self.tree.get(item, "paths").is_none_or(|paths| {
+            self.tree.items(paths.value).is_empty()
+                && !matches!(self.tree.value(paths.value), NodeValue::String(_))
+        });
         if lacks_paths {
             let first_key = self.tree.entries(item).next().map(|entry| entry.key);
             let span = self.tree.span(first_key.unwrap_or(item));
@@ -449,7 +372,7 @@ impl<'t> ConfigParser<'t, '_> {
             let help = "add patterns such as `paths: [legacy/]`";
             self.report(span, field, message, Some(help));
         }
-        PathOverride { paths, rules }
+        entry
     }
 
     /// Describes a node in a message. A scalar is quoted and truncated.
