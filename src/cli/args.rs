@@ -1,9 +1,14 @@
 //! The top-level command and its subcommands.
 
+use std::path::PathBuf;
+
 use clap::builder::styling::{AnsiColor, Styles};
-use clap::{Parser, Subcommand};
+use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand};
+use cpcap_base::advice::Call;
+use cpcap_input::flags::InputArgs;
 use cpcap_lsp::args::LspArgs;
 
+use crate::cli::call::ParsedCall;
 use crate::cli::commands::add::args::AddArgs;
 use crate::cli::commands::check::args::CheckArgs;
 use crate::cli::commands::completions::args::CompletionsArgs;
@@ -25,6 +30,7 @@ use crate::cli::commands::schema::args::SchemaArgs;
 use crate::cli::commands::table::args::TableArgs;
 use crate::cli::commands::uses::args::UsesArgs;
 use crate::cli::commands::verbs::args::VerbsArgs;
+use crate::cli::output_file::{add_output_option, read_output_file};
 
 const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Green.on_default().bold())
@@ -46,7 +52,47 @@ const STYLES: Styles = Styles::styled()
 #[command(after_help = EXAMPLES)]
 pub struct Cli {
     #[command(subcommand)]
-    pub(super) command: CliCommand,
+    pub(super) invocation: Invocation,
+}
+
+/// A subcommand, with what all subcommands take from their arguments in the same way.
+#[derive(Debug)]
+pub(super) struct Invocation {
+    pub command: CliCommand,
+    pub output: Option<PathBuf>,
+}
+
+impl FromArgMatches for Invocation {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
+        let mut command = CliCommand::from_arg_matches(matches)?;
+        let Some((name, options)) = matches.subcommand() else {
+            return Ok(Self { command, output: None });
+        };
+        if let Some(input) = command.input_mut() {
+            input.call =
+                Call::new(ParsedCall { command: name.to_owned(), matches: options.clone() });
+        }
+        Ok(Self { command, output: read_output_file(options)? })
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
+        *self = Self::from_arg_matches(matches)?;
+        Ok(())
+    }
+}
+
+impl Subcommand for Invocation {
+    fn augment_subcommands(command: Command) -> Command {
+        CliCommand::augment_subcommands(command).mut_subcommands(add_output_option)
+    }
+
+    fn augment_subcommands_for_update(command: Command) -> Command {
+        Self::augment_subcommands(command)
+    }
+
+    fn has_subcommand(name: &str) -> bool {
+        CliCommand::has_subcommand(name)
+    }
 }
 
 const EXAMPLES: &str = "\
@@ -85,4 +131,26 @@ pub(super) enum CliCommand {
     Lsp(Box<LspArgs>),
     Completions(CompletionsArgs),
     Man(ManArgs),
+}
+
+impl CliCommand {
+    fn input_mut(&mut self) -> Option<&mut InputArgs> {
+        Some(match self {
+            Self::Lint(args) => &mut args.input,
+            Self::Match(args) => &mut args.input,
+            Self::Table(args) => &mut args.input,
+            Self::Report(args) => &mut args.input,
+            Self::Render(args) => &mut args.input,
+            Self::Verbs(args) => &mut args.input,
+            Self::Uses(args) => &mut args.input,
+            Self::Check(args) => &mut args.input,
+            Self::Diff(args) => &mut args.input,
+            Self::Resolve(args) => &mut args.input,
+            Self::Maintain(args) => &mut args.input,
+            Self::Migrate(args) => &mut args.inputs.input,
+            Self::Retire(args) => &mut args.inputs.input,
+            Self::Add(args) => &mut args.inputs.input,
+            _ => return None,
+        })
+    }
 }

@@ -38,14 +38,12 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
         let (format, file) =
             text.split_once('=').map_or((&*text, None), |(format, file)| (format, Some(file)));
         // Other commands call the default format `table`.
-        let format = if format == "table" { "human" } else { format };
+        let is_alias = format == "table" && F::from_str(format, false).is_err();
+        let format = if is_alias { "human" } else { format };
         let format = EnumValueParser::<F>::new().parse_ref(command, arg, OsStr::new(format))?;
         match file {
             Some("") => {
-                let message = format!(
-                    "`--format {text}` is missing a file name; for example, use --format \
-                     sarif=findings.sarif\n"
-                );
+                let message = format!("`--format {text}` is missing a file name after `=`\n");
                 Err(Error::raw(ErrorKind::InvalidValue, message).with_cmd(command))
             }
             Some("-") | None => Ok(Destination { format, file: None }),
@@ -57,6 +55,14 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
         let values: Vec<PossibleValue> = EnumValueParser::<F>::new().possible_values()?.collect();
         Some(Box::new(values.into_iter()))
     }
+}
+
+/// Parses `FORMAT[=FILE]` for a command with one format. [`super::output_file`] reads the file.
+pub(super) fn parse_format<F>() -> impl TypedValueParser<Value = F>
+where
+    F: ValueEnum + Default + Send + Sync + 'static,
+{
+    DestinationParser::<F>::default().map(|destination| destination.format)
 }
 
 /// Assigns `output` to the format that has no file. Fails if two formats share a destination.
@@ -79,26 +85,17 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
         ));
     }
     if let Some(output) = output {
-        // In kubectl, `-o` selects the format.
-        let name = output.to_string_lossy();
-        let is_format = F::from_str(&name, false).is_ok() || name == "table";
-        if is_format || ["yaml", "wide"].contains(&&*name) {
-            let format: &str = if is_format { &name } else { "FORMAT" };
-            io.complain(&format!("warning: `-o {name}` writes to a file named `{name}`; to select the output format, \
-                 use `--format {format}`"));
-        }
+        let values = F::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+        let names: Vec<_> = values.map(|value| value.get_name().to_owned()).collect();
+        warn_about_format_name(&output, names.iter().map(String::as_str).chain(["table"]), io);
         for destination in destinations.iter_mut().filter(|destination| destination.file.is_none())
         {
             destination.file = Some(output.clone());
         }
     }
-    let confinement = Confinement::new(&io.cwd);
     let mut paths = HashSet::new();
     for file in destinations.iter().flat_map(|destination| &destination.file) {
-        let path = resolve_argument(&io.cwd, file);
-        confinement
-            .check(&path)
-            .map_err(|error| CliError::write(file.display(), std::io::Error::other(error)))?;
+        let path = confine_output(file, io)?;
         // The files may not exist yet, so their paths are compared lexically.
         if !paths.insert(normalize_path(&path)) {
             return Err(CliError::usage(format!(
@@ -108,6 +105,32 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
         }
     }
     Ok(destinations)
+}
+
+/// In kubectl, `-o` selects the format.
+pub(super) fn warn_about_format_name<'a>(
+    output: &Path,
+    formats: impl IntoIterator<Item = &'a str>,
+    io: &mut Io<'_>,
+) {
+    let name = output.to_string_lossy();
+    let is_format = formats.into_iter().any(|format| format == name);
+    if is_format || ["yaml", "wide"].contains(&&*name) {
+        let format: &str = if is_format { &name } else { "FORMAT" };
+        io.complain(&format!(
+            "warning: `-o {name}` writes to a file named `{name}`; to select the output format, use \
+             `--format {format}`"
+        ));
+    }
+}
+
+/// Returns the path of an output file, unless a link in the repository leads it elsewhere.
+pub(super) fn confine_output(file: &Path, io: &Io<'_>) -> CliResult<PathBuf> {
+    let path = resolve_argument(&io.cwd, file);
+    Confinement::new(&io.cwd)
+        .check(&path)
+        .map_err(|error| CliError::write(file.display(), std::io::Error::other(error)))?;
+    Ok(path)
 }
 
 /// Finds the git checkout that contains `cwd`. CI formats name files relative to its root.

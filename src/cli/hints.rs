@@ -72,11 +72,6 @@ fn explain_argument(error: &Error, command: &Command) -> Option<String> {
                 option.get_possible_values().iter().any(|value| value.matches("json", false))
             })
             .map(|_| "to print JSON, use --format json".to_owned()),
-        // kubectl takes a format here, and most other programs a file.
-        "-o" | "--output" => format.map(|_| {
-            "to select an output format, use --format (-f); to save the output, redirect it with `>`"
-                .to_owned()
-        }),
         "--output-format" => {
             format.map(|_| "to select an output format, use --format (-f)".to_owned())
         }
@@ -91,6 +86,10 @@ fn explain_argument(error: &Error, command: &Command) -> Option<String> {
         "--fix" if command.get_name() == "check" => {
             Some("to fix files, run: cpcap lint --fix".to_owned())
         }
+        "--fix" => {
+            find_option(command, "write").map(|_| "to edit the files, use --write".to_owned())
+        }
+        "--write" => find_option(command, "fix").map(|_| "to fix the files, use --fix".to_owned()),
         word if command.get_name() != "check" || word.starts_with('-') => None,
         path if is_path(path) => explain_input(command, path),
         word => Some(format!(

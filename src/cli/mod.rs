@@ -3,12 +3,14 @@
 #![allow(clippy::disallowed_methods, reason = "commands read and write files")]
 
 mod args;
+mod call;
 mod commands;
 mod destination;
 mod edits;
 mod fixes;
 mod help;
 mod hints;
+mod output_file;
 mod plugin;
 mod problems;
 mod shoot_selection;
@@ -71,7 +73,7 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
         };
     if let Some((name, options)) = matches.subcommand()
         && io.stderr_terminal
-        && !matches!(cli.command, CliCommand::Lsp(_))
+        && !matches!(cli.invocation.command, CliCommand::Lsp(_))
         && !matches!(options.try_get_one::<bool>("quiet"), Ok(Some(true)))
     {
         status_line::start_status_line(name.to_owned(), io.env);
@@ -114,7 +116,7 @@ pub fn run_parsed(cli: &Cli, io: &mut Io<'_>) -> Exit {
 }
 
 fn dispatch_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
-    match cli.command {
+    match cli.invocation.command {
         // The language server has to stop when its client goes away.
         CliCommand::Lsp(_) => run_command(cli, io, plugin),
         _ => io::ignore_closed_pipes(io, |io| run_command(cli, io, plugin)),
@@ -139,8 +141,17 @@ fn name_main_step(command: &CliCommand) -> &'static str {
 }
 
 fn run_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
-    let _step = Step::start(name_main_step(&cli.command));
-    let result = match &cli.command {
+    let _step = Step::start(name_main_step(&cli.invocation.command));
+    let command = &cli.invocation.command;
+    let result = match &cli.invocation.output {
+        Some(file) => output_file::write_to_file(file, io, |io| execute(command, io, plugin)),
+        None => execute(command, io, plugin),
+    };
+    finish_command(result, io)
+}
+
+fn execute(command: &CliCommand, io: &mut Io<'_>, plugin: bool) -> CliResult {
+    match command {
         CliCommand::Lint(args) => lint::run(args, io),
         CliCommand::Match(args) => match_::run(args, io),
         CliCommand::Table(args) => table::run(args, io),
@@ -163,8 +174,7 @@ fn run_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
         CliCommand::Man(args) => man::run(args, Cli::command(), io),
         CliCommand::Explain(args) => explain::run(args, io),
         CliCommand::Schema(args) => schema::run(args, io),
-    };
-    finish_command(result, io)
+    }
 }
 
 /// Flushes stdout, reports any error and returns the exit code.

@@ -4,10 +4,12 @@ use std::collections::{BTreeSet, HashSet};
 
 use cpcap_analysis::landscape::forms::ShootForm;
 use cpcap_analysis::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap_analysis::messages::advise_for_profile;
 use cpcap_analysis::messages::{describe_object, pluralize};
 use cpcap_analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
 use cpcap_analysis::uses::required_fields;
 use cpcap_analysis::{Manifests, Snapshot, Uncertainty};
+use cpcap_base::advice::Call;
 use cpcap_base::config::{Preview, Settings};
 use cpcap_base::source::{FileId, Sources};
 use cpcap_host::{CliResult, Exit, Io};
@@ -100,7 +102,7 @@ impl ProblemReporter<'_> {
         settings: &Settings,
     ) -> ValidatedProfiles<'a> {
         let validated = validate_profiles(snapshot, profiles, settings);
-        self.error_count = count_errors(&validated, self.sources);
+        self.error_count = count_errors(&validated, self.sources, &settings.call);
         validated
     }
 
@@ -166,7 +168,16 @@ impl ProblemReporter<'_> {
     }
 }
 
-fn count_errors(validated: &ValidatedProfiles<'_>, sources: &Sources) -> Option<String> {
+pub(super) fn describe_missing_profile(call: &Call) -> String {
+    let lint = call.advise("lint").flag("verbose");
+    format!("the input has no CloudProfile; {lint} lists skipped documents")
+}
+
+fn count_errors(
+    validated: &ValidatedProfiles<'_>,
+    sources: &Sources,
+    call: &Call,
+) -> Option<String> {
     // An example has a note of its own.
     let rejected = validated.rejected.iter().filter(|item| !item.source.is_converted());
     let first = *rejected.clone().next()?;
@@ -178,8 +189,11 @@ fn count_errors(validated: &ValidatedProfiles<'_>, sources: &Sources) -> Option<
         1 => format!("{name} has"),
         profiles => format!("{name} and {} have", pluralize(profiles - 1, "other profile")),
     };
+    // `lint` validates a stored profile only if it is named.
+    let is_named = errors.len() == 1 || first.source.is_stored();
+    let lint = if is_named { advise_for_profile(call, "lint", first) } else { call.advise("lint") };
     Some(format!(
-        "{subject} {}{} at {} ({rule}); run `cpcap lint` for details",
+        "{subject} {}{} at {} ({rule}); run {lint} for details",
         pluralize(count, "error"),
         if count > 1 { ", the first" } else { "" },
         sources.place_of(place),

@@ -1,6 +1,7 @@
 //! Warnings and exit codes shared by `resolve` and `maintain`.
 
 use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::advice::Advice;
 use cpcap_base::model::path::FieldPath;
 use cpcap_base::source::{Sources, Span};
 use cpcap_host::{Exit, Io};
@@ -15,7 +16,8 @@ pub(super) fn warn_about_defaulting_error(
 ) {
     let place = sources.get(item.file).place_of(span.start);
     let problem = "the API server cannot default this field, so it is used as written";
-    io.complain(&format!("{place}: {path}: {problem}; run `cpcap lint` for details"));
+    let lint = Advice::lint_source(item.source);
+    io.complain(&format!("{place}: {path}: {problem}; run {lint} for details"));
 }
 
 /// Returns the exit code. An incomplete result takes precedence over findings.

@@ -4,6 +4,7 @@
 #![allow(unreachable_pub, reason = "a binary exports nothing")]
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+mod advice;
 mod full_size;
 mod replay;
 mod rule_pages;

@@ -8,6 +8,8 @@
 //! `replace FILE OLD NEW` replaces every occurrence of a text, in which `\n` is a line break.
 //! `generate-profile FILE` writes a profile of real size, and `bad-example RULE` writes the files of
 //! the bad example on a rule's page.
+//! `paste N [OPTION]...` runs the Nth command that the last output, other than that of a `paste`, advises.
+//! Every advised command must parse.
 //! cpcap runs in this process, with the clock at 2026-11-27. `COLUMNS=80` sets the width of its
 //! terminal. With `CPCAP_MORE_CASES` or `CPCAP_ALL_CASES`, a command that has `--expand` also
 //! runs with it.
@@ -21,6 +23,7 @@ use std::sync::LazyLock;
 use clap::CommandFactory;
 use cpcap::cli::Exit;
 
+use crate::advice::{check_advice, list_advice};
 use crate::full_size::generate_profile;
 use crate::rule_pages::write_bad_example;
 use crate::support::{Dir, compare_golden, files_below, git, root, run_unchecked};
@@ -75,6 +78,7 @@ fn replay(transcript: &str, dir: &Dir) -> String {
     let mut cwd = dir.path().to_owned();
     let mut replayed = String::new();
     let mut lines = transcript.lines();
+    let mut advice = Vec::new();
     while let Some(line) = lines.next() {
         writeln!(replayed, "{line}").unwrap();
         if !line.starts_with("```") {
@@ -85,7 +89,16 @@ fn replay(transcript: &str, dir: &Dir) -> String {
         let block: Vec<&str> = lines.by_ref().take_while(|line| *line != fence).collect();
         if info == "console" && block.first().is_some_and(|line| line.starts_with("$ ")) {
             for command in block.iter().filter_map(|line| line.strip_prefix("$ ")) {
-                let output = execute(command, &mut cwd);
+                let output = if let Some(rest) = command.strip_prefix("paste ") {
+                    let (number, options) = rest.split_at(1);
+                    let advised: &String = &advice[number.parse::<usize>().unwrap() - 1];
+                    let pasted = format!("{advised}{options}");
+                    format!("({pasted})\n{}", execute(&pasted, &mut cwd))
+                } else {
+                    let output = execute(command, &mut cwd);
+                    advice = list_advice(&output);
+                    output
+                };
                 writeln!(replayed, "$ {command}").unwrap();
                 for line in output.replace(dir.path().to_str().unwrap(), "[CWD]").lines() {
                     writeln!(replayed, "{line}").unwrap();
@@ -142,6 +155,8 @@ fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String
     let columns = env.iter().find(|(name, _)| *name == "COLUMNS");
     let ran =
         run_unchecked(cwd, args, stdin, env, columns.map(|(_, width)| width.parse().unwrap()));
+    check_advice(&ran.stdout, args);
+    check_advice(&ran.stderr, args);
     if let Some(exit) = expanded
         && !args.contains(&"--write")
         && !args.contains(&"--force")

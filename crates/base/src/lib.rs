@@ -4,6 +4,7 @@
 
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
+pub mod advice;
 mod calendar;
 mod codes;
 pub mod config;

@@ -70,15 +70,10 @@ impl SourceLayout<'_> {
     ) -> Option<Edit> {
         let mut text = String::new();
         for copy in copies {
-            let start = self.start(copy.item);
-            let line = self.line_start(start);
-            let lead = self.text.get(line..start)?;
-            if lead.trim() != "-" {
-                return None;
-            }
+            let (line, lead) = self.find_item_lead(copy.item)?;
             if self.uses_aliases(copy.item) {
                 let fragment = self.expand(copy.item, &copy.expected);
-                text.extend([lead, &self.render_block(&fragment, lead.len()), "\n"]);
+                text.extend([&lead, &self.render_block(&fragment, lead.len()), "\n"]);
                 continue;
             }
             let end = self.after_line(self.line_end(self.end(copy.item)));
@@ -87,6 +82,17 @@ impl SourceLayout<'_> {
             text.push('\n');
         }
         self.insert_block_items(items, position, text)
+    }
+
+    /// Returns the start of the line with the dash of a block item, and the text that puts another
+    /// item at the same column. The dash may be alone on the line above the item.
+    pub(super) fn find_item_lead(&self, item: NodeId) -> Option<(usize, String)> {
+        let start = self.start(item);
+        let dash = self.text.get(..start)?.trim_end().strip_suffix('-')?.len();
+        let line = self.line_start(dash);
+        let indent = self.indentation(dash)?;
+        let column = self.column(start).max(indent.len() + 2);
+        Some((line, format!("{:column$}", format!("{indent}-"))))
     }
 
     /// Inserts the whole lines in `text` before the item at `position`, or after the last.

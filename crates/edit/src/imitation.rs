@@ -34,17 +34,8 @@ impl ObjectEditor<'_> {
                 parts.push(if layout.is_flow(list) {
                     layout.render_flow(&fragment)
                 } else {
-                    let column = layout.column(layout.content_start(model));
-                    let line =
-                        layout.slice(layout.line_start(layout.start(model)), layout.start(model));
-                    let dash = line.find('-').filter(|dash| line[..*dash].trim().is_empty())?;
-                    let column =
-                        if layout.tree.anchor(model).is_some() { dash + 2 } else { column };
-                    format!(
-                        "{:column$}{}\n",
-                        &line[..=dash],
-                        layout.render_block(&fragment, column)
-                    )
+                    let (_, lead) = layout.find_item_lead(model)?;
+                    format!("{lead}{}\n", layout.render_block(&fragment, lead.len()))
                 });
             }
             self.push(if layout.is_flow(list) {

@@ -16,6 +16,7 @@
 //! A field is misplaced if an enclosing or adjacent object has a field of that name which accepts
 //! the value. In an extension's configuration, and in an unknown release, a misplaced field may be new too.
 
+use cpcap_base::config::file::EXTRA_FIELDS;
 use cpcap_base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
 use cpcap_base::model::cursor::Cursor;
 use cpcap_base::model::object::ObjectKind;
@@ -227,11 +228,8 @@ impl FieldClassifier<'_> {
             None => "your Gardener",
         };
         let alternative = if is_newer { "" } else { ", or set a newer `gardener-version`" };
-        Some(format!(
-            "if {owner} has this field, add `extra-fields: {{{}: [\"{}\"]}}` to .cpcap.yaml{alternative}",
-            self.kind.as_str(),
-            field.path.pattern()
-        ))
+        let fields = format!("{{{}: [\"{}\"]}}", self.kind.as_str(), field.path.pattern());
+        Some(format!("if {owner} has this field, add {}{alternative}", EXTRA_FIELDS.advise(fields)))
     }
 
     /// Returns the path of a known field nearby that has the same name and accepts the value.

@@ -4,14 +4,14 @@ use std::path::PathBuf;
 
 use clap::builder::{NonEmptyStringValueParser, PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
+use cpcap_base::advice::Call;
 use cpcap_base::config::{Operation, Preview, ProviderRules};
 use cpcap_base::deployment::ApplyMode;
+use cpcap_base::source::STDIN;
+use cpcap_host::Io;
 use cpcap_host::io::ColorChoice;
 
 use crate::values::{self, TimeArg};
-
-/// The default file name for stdin.
-pub const STDIN: &str = "<stdin>";
 
 /// Controls how input files are found and read.
 #[derive(Clone, Debug, Args)]
@@ -39,6 +39,9 @@ pub struct InputArgs {
     pub landscapes: LandscapeArgs,
     #[command(flatten)]
     pub stored: StoredArgs,
+    /// The whole command line.
+    #[arg(skip)]
+    pub call: Call,
 }
 
 /// Selects the objects that exist in the garden cluster.
@@ -192,9 +195,18 @@ pub struct ProfileArgs {
     ///
     /// Takes a path (a file, a directory, a glob, or `-` for stdin) or a name (NAME or
     /// NAMESPACE/NAME). A name is looked up in the input paths or below the current directory. Can
-    /// be repeated.
+    /// be repeated. Except in `lint` and `report`, it defaults to $CPCAP_PROFILE.
     #[arg(long = "profile", short = 'p', value_name = "PROFILE", help_heading = "Input")]
     pub profiles: Vec<PathBuf>,
+}
+
+/// The environment variable that provides the default for `--profile`.
+pub const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";
+
+/// Returns the paths or names in [`PROFILE_VARIABLE`], which are separated as in `PATH`.
+pub fn list_default_profiles(io: &Io<'_>) -> Vec<PathBuf> {
+    let variable = (io.env)(PROFILE_VARIABLE).unwrap_or_default();
+    std::env::split_paths(&variable).filter(|path| !path.as_os_str().is_empty()).collect()
 }
 
 /// Files that are only used to resolve references.

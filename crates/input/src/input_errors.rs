@@ -8,14 +8,13 @@ use cpcap_analysis::profile_errors::ProfileErrors;
 use cpcap_analysis::resolution::effective_profile::ProfileObjects;
 use cpcap_analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use cpcap_analysis::{Snapshot, Uncertainty, messages};
+use cpcap_base::advice::Advice;
 use cpcap_base::config::Settings;
 use cpcap_base::model::object::ObjectKind;
-use cpcap_base::shell::quote_path_argument;
 use cpcap_base::source::{FileId, Sources};
 use cpcap_host::Io;
 use cpcap_linter::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
 
-use crate::flags::STDIN;
 use crate::inputs::UnreadablePath;
 
 /// The number of errors printed per file. `cpcap lint` shows them all.
@@ -29,8 +28,8 @@ pub fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
 }
 
 pub(crate) fn lint_hint(file_name: &str) -> String {
-    let argument = quote_path_argument(if file_name == STDIN { "-" } else { file_name });
-    format!("run `cpcap lint {argument}` for details")
+    let lint = Advice::new("lint").path(file_name);
+    format!("run {lint} for details")
 }
 
 /// Prints unparsable documents and missing separators. Returns whether a separator is missing.

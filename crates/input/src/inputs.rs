@@ -173,7 +173,7 @@ pub(crate) fn search_directories(
 const GIT_FILES: [&str; 5] = [".git", ".gitattributes", ".gitignore", ".gitkeep", ".keep"];
 const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
     load it with `file()` or `templatefile()`, and pass that file to cpcap, or pass the rendered \
-    manifests to `cpcap check --rendered`";
+    manifests to `cpcap check --rendered OLD NEW`";
 
 fn read_files(
     files: DiscoveredFiles,

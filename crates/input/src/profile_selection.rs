@@ -117,11 +117,15 @@ impl ProfileSelection {
     pub fn require_whole_files(&self) -> CliResult<()> {
         match &self.shared_file {
             Some(file) => Err(CliError::usage(format!(
-                "{file} also contains other profiles; pass its path to edit all of them, or use \
-                 --profile-name"
+                "{file} also contains other profiles; pass its path to edit all of them"
             ))),
             None => Ok(()),
         }
+    }
+
+    /// Returns the one name that selects a profile in a file with others.
+    pub fn name_in_shared_file(&self) -> Option<&str> {
+        self.shared_file.as_ref().and(self.single_name())
     }
 
     pub(crate) fn names(&self) -> &[String] {

@@ -15,11 +15,12 @@ use miette::{
     MietteSpanContents, Severity as MietteSeverity, SourceCode, SourceSpan, SpanContents,
     ThemeCharacters, ThemeStyles,
 };
+use textwrap::core::Word;
 use textwrap::{WordSeparator, WordSplitter};
 
 use crate::TerminalOptions;
 use crate::runner_commands::escape_runner_commands;
-use crate::wrap::{LongWordPolicy, display_width, wrap_text};
+use crate::wrap::{LongWordPolicy, display_width, split_words, wrap_text};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
@@ -108,8 +109,11 @@ impl<'a> ExcerptRenderer<'a> {
             .with_links(false)
             .with_context_lines(CONTEXT_LINES)
             .with_wrap_lines(true)
-            // Do not split names, dates or paths.
-            .with_word_separator(WordSeparator::AsciiSpace)
+            // Do not split names, dates, paths or commands.
+            .with_word_separator(WordSeparator::Custom(|line| {
+                Box::new(split_words(line).map(Word::from))
+            }))
+            .with_break_words(false)
             .with_word_splitter(WordSplitter::NoHyphenation)
             .without_cause_chain();
         let secrets = sources.list_message_secrets();

@@ -1,5 +1,6 @@
 //! Word wrapping by terminal display width.
 
+use cpcap_base::advice::COMMAND_START;
 use unicode_width::UnicodeWidthStr;
 
 /// Returns the display width in columns.
@@ -54,7 +55,11 @@ pub fn wrap_text(text: &str, first: usize, rest: usize, long: LongWordPolicy) ->
         rest: rest.max(1),
         long,
     };
-    for word in text.split_inclusive(' ') {
+    for word in split_words(text) {
+        if word.contains(COMMAND_START) {
+            lines.add_whole(word);
+            continue;
+        }
         if long == LongWordPolicy::Overflow || display_width(word.trim_end()) <= lines.rest {
             lines.add(word);
             continue;
@@ -73,6 +78,22 @@ pub fn wrap_text(text: &str, first: usize, rest: usize, long: LongWordPolicy) ->
     lines.done
 }
 
+/// Splits text after each space, except within a command, which must stay on one line to be pasted.
+pub(crate) fn split_words(mut text: &str) -> impl Iterator<Item = &str> {
+    let find_word_end = |text: &str| text.find(' ').map_or(text.len(), |space| space + 1);
+    std::iter::from_fn(move || {
+        let mut end = find_word_end(text);
+        if text[..end].ends_with(COMMAND_START)
+            && let Some(closing) = text[end..].find('`')
+        {
+            end += closing + find_word_end(&text[end + closing..]);
+        }
+        let word;
+        (word, text) = text.split_at(end);
+        (!word.is_empty()).then_some(word)
+    })
+}
+
 struct LineWrapper {
     done: Vec<String>,
     line: String,
@@ -86,12 +107,21 @@ impl LineWrapper {
         if self.done.is_empty() { self.first } else { self.rest }
     }
 
-    fn add(&mut self, piece: &str) {
+    fn make_room(&mut self, piece: &str) {
         if display_width(&self.line) + display_width(piece.trim_end()) > self.available()
             && !self.line.is_empty()
         {
             self.end();
         }
+    }
+
+    fn add_whole(&mut self, piece: &str) {
+        self.make_room(piece);
+        self.line.push_str(piece);
+    }
+
+    fn add(&mut self, piece: &str) {
+        self.make_room(piece);
         // Only a piece that begins a line can be too long for it.
         let is_long = self.long == LongWordPolicy::Split
             && self.line.is_empty()
@@ -154,6 +184,14 @@ mod tests {
         assert_eq!(wrap_text("größe", 3, 3, LongWordPolicy::Split), ["grö", "ße"]);
         assert_eq!(wrap_text("漢字漢字", 5, 5, LongWordPolicy::Split), ["漢字", "漢字"]);
         assert_eq!(wrap_text("漢字", 1, 1, LongWordPolicy::Split), ["漢", "字"]);
+    }
+
+    #[test]
+    fn a_command_stays_on_one_line() {
+        assert_eq!(
+            wrap_text("see (`cpcap lint a.yaml`), and `a b`", 8, 8, LongWordPolicy::Split),
+            ["see", "(`cpcap lint a.yaml`),", "and `a", "b`"]
+        );
     }
 
     /// Splitting a very long word must take linear time.

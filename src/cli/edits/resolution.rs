@@ -93,7 +93,13 @@ impl FileEdits {
         let changed = plans.iter().filter(|(_, edits)| !edits.descriptions.is_empty());
         let leaders: Vec<_> = changed.take(if edit_all { plans.len() } else { 1 }).collect();
         let plain = Self::for_plain_manifests(&leaders);
-        if !plans.iter().all(|plan| plain.agrees_with(plan)) {
+        if let Some(file) = plans.iter().find_map(|plan| plain.find_conflict(plan)) {
+            let name = plans[0].0.sources.get(file).name();
+            let message = format!("the landscapes share {name}, but need different edits of it");
+            return Err(refuse(Cause::Conflict, message));
+        }
+        let mut planned = plans.iter().flat_map(|(_, edits)| edits.files(false));
+        if !planned.all(|file| plain.texts.contains_key(&file)) {
             return Err(refuse(Cause::SeparateSources, SEPARATE_SOURCES));
         }
         let mut rendered = plans
@@ -124,12 +130,12 @@ impl FileEdits {
         plain
     }
 
-    /// Whether the plain manifests of a landscape get exactly the edits that it planned.
-    fn agrees_with(&self, (loaded, edits): &LandscapeEdits<'_>) -> bool {
-        let files = loaded.all().into_iter().map(|input| input.file);
-        let mut shared = files.filter(|file| self.texts.contains_key(file));
-        edits.files(false).all(|file| self.texts.contains_key(&file))
-            && shared.all(|file| self.texts[&file] == edits.sources.get(file).text())
+    /// Finds a plain manifest of a landscape that would get another edit than it planned.
+    fn find_conflict(&self, (loaded, edits): &LandscapeEdits<'_>) -> Option<FileId> {
+        let mut files = loaded.all().into_iter().map(|input| input.file);
+        files.find(|file| {
+            self.texts.get(file).is_some_and(|text| text != edits.sources.get(*file).text())
+        })
     }
 
     /// Returns these edits of plain manifests, with those that produce the `leaders`' rendered ones.
@@ -396,8 +402,9 @@ fn explain_difference(
     if let Some(field) = find_unplanned_field(&new, expected, plans) {
         return refuse(Cause::UnplannedChange, describe(field));
     }
-    let need = format!("{manifest} needs a different edit of {field}");
-    refuse(Cause::Conflict, format!("the landscapes share {location}, but {need}"))
+    let landscape = name.map(|name| format!(" in landscape `{name}`")).unwrap_or_default();
+    let need = format!("{manifest}{landscape} needs a different edit of {field}");
+    refuse(Cause::Conflict, format!("{need} than that of {location}"))
 }
 
 impl EditVerifier<'_> {

@@ -1,6 +1,7 @@
 //! Runs `check` on the pending edits of a landscape, and prints its result.
 
 use cpcap_base::config::Settings;
+use cpcap_base::config::file::{ACCEPT, NAME};
 use cpcap_base::source::Sources;
 use cpcap_compare::impact::ImpactKind;
 use cpcap_gardener::flavor_map::comparison::EditTrust;
@@ -11,7 +12,7 @@ use cpcap_input::settings::args::SettingsArgs;
 use cpcap_ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use cpcap_output::runner_commands::escape_runner_commands;
 use cpcap_output::views::diff::ChangeReport;
-use cpcap_output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail, WriteObstacle};
+use cpcap_output::views::edit_review::{EditReview, ReviewDetail, WriteObstacle};
 use cpcap_output::{Document, TerminalOptions};
 
 use super::{EditCommand, PendingEdits, ReportFormat, WarningLine, landscape_policy};
@@ -20,9 +21,6 @@ use super::{EditCommand, PendingEdits, ReportFormat, WarningLine, landscape_poli
 const DETAIL_INDENT: usize = 2;
 /// A longer report, with the lines that follow it, does not fit a terminal of 24 rows.
 const MAX_REPORT_LINES: usize = 18;
-/// An edit is reviewed in one landscape at a time.
-const PROMOTION_NOTE: &str =
-    "note: this does not cover `check.promotion-order`; run `cpcap check` after the edit";
 
 impl EditCommand {
     /// Records the result of `check`, and blocks an unsafe edit unless it is forced.
@@ -54,9 +52,17 @@ impl EditCommand {
             review.accept_entries.clear();
             hints.push(describe_obstacle(obstacle).to_owned());
         }
-        hints.extend((!review.accept_entries.is_empty()).then(|| ACCEPT_HELP.to_owned()));
+        if !review.accept_entries.is_empty() {
+            hints.push(format!("help: if this is intended, add to the list {ACCEPT} in {NAME}:"));
+        }
+        // An edit is reviewed in one landscape at a time.
         let is_staged = self.may_promote && has_earlier_stage(loaded);
-        hints.extend(is_staged.then(|| PROMOTION_NOTE.to_owned()));
+        if is_staged {
+            let check = loaded.settings.call.advise("check").without("landscape");
+            hints.push(format!(
+                "note: this does not cover `check.promotion-order`; run {check} after the edit"
+            ));
+        }
         let is_notable =
             review.is_notable() || review.has_warnings() || obstacle.is_some() || is_staged;
         if is_notable || self.reports_review() || edits.migration.is_some() {

@@ -76,7 +76,7 @@ impl UnfixedField {
             }
             SideEffect::Field { landscape: None, .. } => return None,
             SideEffect::Field { .. } if loaded.reader.options().landscapes.landscape.is_some() => {
-                "run `cpcap lint --fix` without --landscape, which makes the fixes that all landscapes agree on"
+                "omit --landscape, which makes the fixes that all landscapes agree on"
             }
             SideEffect::Field { .. } | SideEffect::Destination(_) => {
                 "the other users of the value do not get the same fix; override it for this landscape, or edit it by hand"

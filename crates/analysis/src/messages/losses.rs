@@ -72,7 +72,7 @@ pub fn suggest_remedy(loss: &Loss) -> &'static str {
     }
     match &loss.kind {
         LossKind::LastImage(_) | LossKind::LastVersion(_) | LossKind::NewestVersion(_) => {
-            "release a version that runs there, or retire the machine type with `cpcap retire machine-type`"
+            "release a version that runs there, or retire the machine type with `cpcap retire machine-type NAME`"
         }
         LossKind::Pair | LossKind::Default { .. } | LossKind::Admitted => {
             "check the provider image, and the capabilities of the machine type"

@@ -18,6 +18,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt::Display;
 
+use cpcap_base::advice::{Advice, Call};
 use cpcap_base::finding::Subject;
 use cpcap_base::limit::Limit;
 use cpcap_base::message::Message;
@@ -25,6 +26,7 @@ use cpcap_base::model::cloudprofile::{Capabilities, Capability};
 use cpcap_base::model::object::qualified_name;
 use cpcap_base::model::spelling;
 use cpcap_base::model::time::Time;
+use cpcap_base::source::Source;
 use cpcap_base::source::{FileId, Place, Sources};
 use cpcap_base::yaml::NodeValue;
 
@@ -350,9 +352,17 @@ pub fn ask_to_select_profile(
     format!("{} profiles have {entry}: {}; {advice}", names.len(), join_with_and(&names))
 }
 
+/// Starts a command about one profile, with the other inputs of the current call.
+pub fn advise_for_profile(call: &Call, command: &str, profile: &DecodedObject<'_>) -> Advice {
+    let name = profile.object.qualified();
+    let advice = call.advise(command).for_profile(profile.source, &name);
+    // These edit one profile, and its file may have others.
+    if matches!(command, "add" | "retire") { advice.option("profile", &name) } else { advice }
+}
+
 /// The error for an object that fails strict decoding.
-pub fn describe_undecodable(subject: &str) -> String {
-    format!("{subject} cannot be decoded; run `cpcap lint` for details")
+pub fn describe_undecodable(subject: &str, source: &Source) -> String {
+    format!("{subject} cannot be decoded; run {} for details", Advice::lint_source(source))
 }
 
 /// The error for a profile that cannot be edited because of its unreadable fields.
@@ -372,7 +382,7 @@ pub fn describe_unreadable(item: &DecodedObject<'_>) -> String {
     }
     let list = join_truncated(&places, 3, 4);
     if places.is_empty() {
-        describe_undecodable(&subject)
+        describe_undecodable(&subject, item.source)
     } else if is_encrypted {
         format!("{subject} has an encrypted value at {list}; make the edit with `sops edit`")
     } else {

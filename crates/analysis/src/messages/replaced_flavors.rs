@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::advice::Advice;
 use cpcap_base::model::cloudprofile::MachineImageVersion;
 use cpcap_gardener::capability::{BitLayout, Vocabulary};
 
@@ -36,9 +37,10 @@ pub fn describe_replaced_flavors<'v, 't: 'v>(
     (!replaced.is_empty()).then(|| {
         format!(
             "in {}, the provider's webhook replaces the flavors of {} with those from \
-             `providerConfig`, and the answer uses these; `cpcap lint` shows the difference",
+             `providerConfig`, and the answer uses these; {} shows the difference",
             describe_object(profile.item),
-            join_truncated(&replaced, 3, 3)
+            join_truncated(&replaced, 3, 3),
+            Advice::lint_source(profile.item.source)
         )
     })
 }

@@ -1,12 +1,24 @@
 //! Points from a version such as `2.1.0-gen2` to the command that makes it a flavor.
 
-use cpcap_base::model::cloudprofile::CloudProfile;
+use cpcap_base::advice::{Advice, Call};
 use cpcap_base::model::version::Version;
 use cpcap_gardener::capability::traits::{FAMILIAR, words};
 use cpcap_gardener::provider::is_built_in;
 
-pub const MIGRATION_HELP: &str = "`cpcap migrate --suggested FILE` turns such variants \
-    into flavors of one version, so that Gardener selects the image for each machine type";
+use super::advise_for_profile;
+use crate::landscape::DecodedObject;
+
+pub fn describe_migration(call: &Call, profile: &DecodedObject<'_>) -> String {
+    format!(
+        "{} turns such variants into flavors of one version, so that Gardener selects the image for \
+         each machine type",
+        advise_migration(call, profile)
+    )
+}
+
+fn advise_migration(call: &Call, profile: &DecodedObject<'_>) -> Advice {
+    advise_for_profile(call, "migrate", profile).flag("suggested").flag("diff")
+}
 
 /// Whether `migrate` knows a capability for the suffix of a version.
 pub fn is_hardware_variant(version: &str) -> bool {
@@ -23,7 +35,8 @@ pub fn is_hardware_variant(version: &str) -> bool {
 
 /// Returns `None` unless a profile has such a variant, and at most the capabilities that `migrate` defines
 /// without `--suggested`.
-pub fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
+pub fn suggest_migration(call: &Call, item: &DecodedObject<'_>) -> Option<String> {
+    let profile = item.body.profile().filter(|_| !item.source.is_stored())?;
     let mut definitions = profile.machine_capabilities.iter();
     if !definitions.all(|definition| is_built_in(*definition.name)) {
         return None;
@@ -32,7 +45,8 @@ pub fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
         let mut versions = image.versions.iter().map(|entry| *entry.version());
         let version = versions.find(|version| is_hardware_variant(version))?;
         Some(format!(
-            "`cpcap migrate --suggested FILE` turns a variant such as {} {version} into a flavor",
+            "{} turns a variant such as {} {version} into a flavor",
+            advise_migration(call, item),
             *image.name
         ))
     })

@@ -4,6 +4,7 @@
 use std::fmt;
 use std::sync::Arc;
 
+use cpcap_base::advice::Advice;
 use cpcap_base::config::Preview;
 use cpcap_base::impl_detach;
 use cpcap_base::model::cloudprofile::{CloudProfile, MachineType};
@@ -545,7 +546,8 @@ impl fmt::Display for MissingParent<'_> {
         let name = self.item.object.qualified();
         write!(f, "NamespacedCloudProfile `{name}` cannot be merged: ")?;
         if first_incomplete_field(self.item, &self.item.unread, &["spec.parent"]).is_some() {
-            return f.write_str("spec.parent is unreadable; run `cpcap lint` for details");
+            let lint = Advice::lint_source(self.item.source);
+            return write!(f, "spec.parent is unreadable; run {lint} for details");
         }
         if self.parent.is_empty() {
             return f.write_str("`spec.parent.name` is missing");

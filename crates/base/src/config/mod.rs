@@ -8,6 +8,7 @@ pub mod shoot_pattern;
 
 use std::fmt;
 
+use crate::advice::Call;
 use crate::finding::Severity;
 pub(crate) use crate::listed_profiles::ListedProfiles;
 use crate::model::spelling::near;
@@ -44,6 +45,9 @@ pub struct Settings {
     pub answers: bool,
     /// Where a profile that the input lacks is known not to exist.
     pub listed_profiles: ListedProfiles,
+    /// The command line, from which advice is built.
+    #[doc(hidden)]
+    pub call: Call,
 }
 
 impl Settings {
@@ -62,6 +66,7 @@ impl Settings {
             baseline: None,
             answers: false,
             listed_profiles: ListedProfiles::None,
+            call: Call::default(),
         }
     }
 }

@@ -38,7 +38,7 @@ macro_rules! risk_kinds {
 risk_kinds! {
     UpdatesBlocked, "updatesBlocked",
         "The API server or a provider webhook rejects every later update of the Shoot.",
-        "Keep the profile entry until no Shoot uses it. `cpcap retire` plans the steps.";
+        "Keep the profile entry until no Shoot uses it. `cpcap retire KIND NAME` plans the steps.";
     Unavailable, "unavailable",
         "A machine type, volume type, region, zone, version, floating pool or profile in use becomes unavailable.",
         "Move the worker pools first. `cpcap uses` lists them.";
@@ -65,16 +65,16 @@ risk_kinds! {
         "Choose an expiration date that gives the owners more notice than `check.forced-upgrade-days`.";
     VariantChanged, "variantChanged",
         "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
-        "Maintenance selects the highest version, whatever its suffix. Release one version without a suffix, with a flavor for each variant; `cpcap migrate --capability` defines the capability, and `--set` assigns it to machine types. Alternatively, give each variant its own image name. Until then, classify the new versions as `preview`.";
+        "Maintenance selects the highest version, whatever its suffix. Release one version without a suffix, with a flavor for each variant; `cpcap migrate --capability NAME=FIRST,SECOND` defines the capability, and `--set` assigns it to machine types. Alternatively, give each variant its own image name. Until then, classify the new versions as `preview`.";
     Unbootable, "unbootable",
         "A pool gets an image that its machine type cannot boot, from its manifest or from maintenance.",
-        "Correct the version's provider image, or classify the version as `preview`. `cpcap match` names the versions that run.";
+        "Correct the version's provider image, or classify the version as `preview`. `cpcap match -m TYPE` names the versions that run.";
     FlavorDowngraded, "flavorDowngraded",
         "Maintenance moves a pool to a less preferred flavor, such as from gen2 to gen1, or without accelerated networking.",
         "Give the new version the flavors of its predecessor, or classify it as `preview` until they exist.";
     FlavorChanged, "flavorChanged",
         "A pool gets a different flavor of the same image version.",
-        "Keep the flavors of released versions, and the order of `machineCapabilities`. `cpcap match` explains the selection.";
+        "Keep the flavors of released versions, and the order of `machineCapabilities`. `cpcap match -m TYPE` explains the selection.";
     ArtifactChanged, "artifactChanged",
         "A pool gets a different provider image, such as an AMI, or gains or \
          loses accelerated networking, for the same image version.",

@@ -41,6 +41,9 @@ pub struct Place {
     pub span: Span,
 }
 
+/// The default file name for standard input.
+pub const STDIN: &str = "<stdin>";
+
 /// A one-based line and column. Columns count characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LineColumn {
@@ -260,6 +263,16 @@ impl Source {
     #[doc(hidden)]
     pub fn is_stored(&self) -> bool {
         self.stored.is_some()
+    }
+
+    /// Whether a command can read this file again by its name.
+    #[doc(hidden)]
+    pub fn has_own_path(&self) -> bool {
+        self.path.is_some()
+            && self.rendered_from.is_none()
+            && self.embedding.is_none()
+            && self.revision_length == 0
+            && !self.is_stored()
     }
 
     #[doc(hidden)]

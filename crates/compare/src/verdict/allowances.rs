@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use cpcap_analysis::messages::capitalize;
 use cpcap_base::config::file::NAME;
+use cpcap_base::config::file::{ALLOW_MISSING, CREATE_ONLY};
 use cpcap_base::coverage::CoverageGap;
 use cpcap_base::finding::Finding;
 use cpcap_base::source::Sources;
@@ -105,9 +106,8 @@ impl Assessment<'_> {
             // The help of a template names its setting.
             MissingInput::Templates => return None,
         };
-        Some(format!(
-            "to pass without the {objects}, set `allow-missing: [{value}]` under `check` in {NAME}"
-        ))
+        let setting = ALLOW_MISSING.advise(format_args!("[{value}]"));
+        Some(format!("to pass without the {objects}, set {setting}"))
     }
 
     /// Adds the errors of the API server. Some apply only to a Shoot that exists, which one that
@@ -138,7 +138,7 @@ impl Assessment<'_> {
             }
             let help = format!(
                 "if this Shoot is created anew for every run, list its file or chart under \
-                 `check.create-only` in {NAME}"
+                 {CREATE_ONLY} in {NAME}"
             );
             for error in &mut errors {
                 // Once for each Shoot is enough.

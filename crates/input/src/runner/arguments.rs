@@ -61,7 +61,7 @@ pub(super) fn review_named_files(
             Some(FileContent::Values) => {
                 let help = match find_landscape(Path::new(source.path()), loaded) {
                     _ if !loaded.old.is_empty() => {
-                        "compare the output of `helm template`, or use `cpcap diff --git`"
+                        "compare the output of `helm template`, or use `cpcap diff --git BASE`"
                             .to_owned()
                     }
                     Some(landscape) => format!("use `--landscape {landscape}` instead of the file"),

@@ -9,6 +9,7 @@ use cpcap_analysis::landscape::InputFile;
 use cpcap_analysis::probes::probe_inputs;
 use cpcap_base::config::Settings;
 use cpcap_base::model::time::Time;
+use cpcap_base::source::STDIN;
 use cpcap_base::source::{FileId, Source, Sources};
 use cpcap_host::paths::{identify_path, matches_patterns, normalize_path};
 use cpcap_host::{CliError, CliResult, Io, memory};
@@ -19,7 +20,6 @@ use super::unapplied::{describe_context_patches, describe_unapplied_patches};
 use super::unlisted_input::separate_unlisted;
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::baseline::configured_path;
-use crate::flags::STDIN;
 use crate::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::landscapes::{
     JobFilter, LandscapeManifests, LandscapePart, load_parts, move_gaps_to_mistakes,

@@ -28,10 +28,10 @@ use cpcap_base::config::Settings;
 use cpcap_base::config::baseline::is_baseline;
 use cpcap_base::model::object::ObjectKind;
 use cpcap_base::progress::Step;
-use cpcap_base::source::{FileId, GapEffect, Sources};
+use cpcap_base::source::{FileId, GapEffect, STDIN, Sources};
 use cpcap_host::{CliError, CliResult, Exit, Io, memory};
 
-use crate::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
+use crate::flags::{ApplyModeArgs, InputArgs, ProviderArgs, list_default_profiles};
 use crate::inputs::{UnreadablePath, filter_stored};
 use crate::landscapes::{LandscapeManifests, object_identities};
 use crate::profile_selection::ProfileSelection;
@@ -264,6 +264,7 @@ impl LoadedInputs<'_> {
             gates: self.reader.configure_server(&flags, &inputs, &mut self.sources, io)?,
             provider_rules: settings::provider_rules(&provider, self.reader.config()),
             listed_profiles: self.settings.listed_profiles.clone(),
+            call: request.options.call.with_paths(request.paths),
             ..Settings::at(TimeArg::or_now(request.now, io.now))
         };
         if let Some(coverage) = &mut self.coverage {
@@ -377,6 +378,13 @@ pub fn require_sections(
 }
 
 impl InputRequest<'_> {
+    /// Whether no argument names a profile. The environment never limits what is validated.
+    fn takes_default_profiles(&self) -> bool {
+        self.rules.is_none()
+            && self.profiles.is_empty()
+            && (self.profiles_are_context || self.paths.is_empty())
+    }
+
     /// Whether an argument asks for manifests from standard input.
     fn names_stdin(&self) -> bool {
         let arguments = [self.paths, self.with, self.old, self.profiles];
@@ -410,6 +418,10 @@ pub fn run_all(
     command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,
 ) -> CliResult {
     require_named_stdin(request)?;
+    let defaults =
+        if request.takes_default_profiles() { list_default_profiles(io) } else { Vec::new() };
+    let profiles = if defaults.is_empty() { request.profiles } else { &defaults };
+    let request = &InputRequest { profiles, ..*request };
     let step = Step::start("reading files");
     let landscapes = Loader::new(request, io)?.load(io)?;
     drop(step);

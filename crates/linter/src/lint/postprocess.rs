@@ -232,7 +232,7 @@ fn advise_on_hidden_variants(
             && !settings.choice.selects_finding(finding)
     });
     hidden.find_map(|finding| {
-        suggest_migration(objects.iter().find(|item| item.is_meant_by(finding))?.body.profile()?)
+        suggest_migration(&settings.call, objects.iter().find(|item| item.is_meant_by(finding))?)
     })
 }
 

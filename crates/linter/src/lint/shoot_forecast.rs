@@ -68,9 +68,10 @@ pub(super) fn add_forecast_warnings<'a>(
         };
         for rejection in &simulator.check_window(&window) {
             let effect = "maintenance will fail, because its forced update is rejected";
-            let report = report_rejection(shoot, rejection, effect).help(
-                "no version changes until this is fixed; `cpcap maintain` shows the planned update",
-            );
+            let maintain = view.settings.call.advise("maintain");
+            let report = report_rejection(shoot, rejection, effect).help(format!(
+                "no version changes until this is fixed; {maintain} shows the planned update"
+            ));
             failing_maintenance::RULE.object_reporter(item, findings).report(report);
         }
     }

@@ -110,7 +110,10 @@ pub(super) fn check_pins(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
 pub(super) fn check_removed_versions(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     for profile in neighbors.manifests.of_kind(EXTENSION_PROFILE).iter().copied() {
-        let revisions = neighbors.previous(profile).and_then(ComponentVersions::read).zip(ComponentVersions::read(profile));
+        let revisions = neighbors
+            .previous(profile)
+            .and_then(ComponentVersions::read)
+            .zip(ComponentVersions::read(profile));
         let Some((old, new)) = revisions.filter(|_| check.is_editable(profile)) else { continue };
         let mut versions = BTreeSet::new();
         let mut users = BTreeSet::new();
@@ -142,7 +145,12 @@ pub(super) fn check_removed_versions(check: NeighborCheck<'_, '_>, out: &mut Vec
     }
 }
 
-fn report_pin(pin: &Pin<'_>, components: &ComponentVersions<'_>, is_new: bool, now: Time) -> Option<FindingBuilder> {
+fn report_pin(
+    pin: &Pin<'_>,
+    components: &ComponentVersions<'_>,
+    is_new: bool,
+    now: Time,
+) -> Option<FindingBuilder> {
     let report = |message: String| FindingBuilder::new(pin.span, &pin.path, message);
     let profile = quoted(pin.extension);
     let component = quoted(pin.component);

@@ -5,6 +5,7 @@ use cpcap_analysis::neighbors::Neighbors;
 use cpcap_analysis::neighbors::bindings::UnreadableBinding;
 use cpcap_analysis::neighbors::object::InputObject;
 use cpcap_analysis::neighbors::references::ShootReference;
+use cpcap_base::advice::Advice;
 use cpcap_base::finding::Finding;
 use cpcap_base::message::Message;
 
@@ -40,13 +41,13 @@ pub(super) fn check_unreadable_bindings(check: NeighborCheck<'_, '_>, out: &mut 
             if let Some((name, document)) = find_unreadable(neighbors, &documents, owner, used)
                 && (is_move || document.is_skipped || !linted.contains(&document.place.file))
             {
-                let file = neighbors.sources.get(document.place.file).name();
+                let lint = Advice::lint_source(neighbors.sources.get(document.place.file));
                 let message = Message::new(format!("{name} cannot be read"))
                     .append(", so cpcap did not check the Shoot against it");
                 let report =
                     FindingBuilder::new(shoot.get(reference.path).span(), reference.path, message)
                         .also_in(document.place, "the unreadable document")
-                        .help(format!("fix the error that `cpcap lint {file}` shows"));
+                        .help(format!("fix the error that {lint} shows"));
                 RULE.object_reporter(item, out).report(report);
             }
         }

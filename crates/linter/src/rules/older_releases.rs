@@ -52,8 +52,10 @@ pub(crate) fn check_against_parent(
             verb.name,
             Behavior::RaiseLimitsWithoutVerb.since()
         );
+        let verbs =
+            messages::advise_for_profile(&view.settings.call, "verbs", view.item).flag("rbac");
         let report = FindingBuilder::new(spec.max_nodes_total.span, "spec.limits", message)
-            .help("generate a Role with `cpcap verbs --rbac`");
+            .help(format!("generate a Role with {verbs}"));
         required_verbs::RULE.object_reporter(view.item, findings).report(report);
     }
     let count = findings.len();

@@ -102,7 +102,7 @@ impl FolderReport {
                     .map(|encoding| encoding.kind().as_str().to_owned())
                     .join(" or "),
             ),
-            DefinitionEntry::name("schemas", "built in; `cpcap schema` prints them"),
+            DefinitionEntry::name("schemas", "built in; `cpcap schema NAME` prints them"),
         ])
         .collect()
     }

@@ -276,7 +276,7 @@ fn describe_users<'u>(
 
 /// Renders the output of `cpcap match`.
 fn render_match(result: &MappedResult<'_>) -> String {
-    format_code_block(&table::render_text(result, HOVER_OPTIONS).quiet(true))
+    format_code_block(&table::render_text(result, None, HOVER_OPTIONS).quiet(true))
 }
 
 /// What a worker pool adds to a query.

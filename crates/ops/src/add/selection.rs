@@ -233,7 +233,8 @@ pub(super) fn read_profile<'a>(
     if let Some(extension) = &extension {
         if extension.undecodable(Webhook::Validator).is_some() {
             let object = format!("`providerConfig` of {profile}");
-            return Err(EditError::Undecodable { object });
+            let reason = messages::describe_undecodable(&object, item.source);
+            return Err(EditError::Unresolved { reason });
         }
         let lists = find_version_lists(item, &extension.provider.fields, entry.image);
         let mut versions = lists.iter().flat_map(|list| &list.versions);

@@ -69,9 +69,6 @@ pub enum EditError {
         profile: String,
         entry: String,
     },
-    Undecodable {
-        object: String,
-    },
     /// The profile, its parent or one of its children is not uniquely determined.
     Unresolved {
         reason: String,
@@ -122,12 +119,11 @@ impl fmt::Display for EditError {
                 "`providerConfig` of {profile} already lists {entry}, but `spec.machineImages` \
                  does not; remove it from `providerConfig`, or add the version manually"
             ),
-            Self::Undecodable { object } => f.write_str(&messages::describe_undecodable(object)),
             Self::Unresolved { reason } => f.write_str(reason),
             Self::Uneditable { profile } => write!(
                 f,
-                "cannot edit {profile} without changing other values, probably because of a YAML \
-                 anchor; make the edit manually"
+                "cannot edit {profile} without changing other values, as happens with a YAML \
+                 anchor or an unusual layout; make the edit manually"
             ),
         }
     }

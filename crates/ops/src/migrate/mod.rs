@@ -153,7 +153,7 @@ fn migrate_profile(
         .is_some_and(|extension| extension.undecodable(Webhook::Validator).is_some())
     {
         let config = format!("`providerConfig` of {title}");
-        return Err(messages::describe_undecodable(&config).into());
+        return Err(messages::describe_undecodable(&config, item.source).into());
     }
     if !definitions.is_empty()
         && !definitions.iter().any(|definition| *definition.name == ARCHITECTURE)

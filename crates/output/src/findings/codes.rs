@@ -91,7 +91,7 @@ pub const CODES: &[CodeDescription] = &[
     row(
         "check/release",
         "A released version changes the flavor of some machine types, has none for them, or is installed before it is available. Or a version expires or is removed, and they run no later one.",
-        "Check that this is intended. `cpcap match` shows the flavor that a machine type gets.",
+        "Check that this is intended. `cpcap match -m TYPE` shows the flavor that a machine type gets.",
     ),
     row(
         "check/renamed",
@@ -231,7 +231,7 @@ pub const CODES: &[CodeDescription] = &[
     row(
         "input/untraced-edit",
         "A changed file may be an input of a template that cpcap cannot evaluate.",
-        "Use `cpcap check --rendered`, or add `templates` to `check.allow-missing` in .cpcap.yaml.",
+        "Use `cpcap check --rendered OLD NEW`, or add `templates` to `check.allow-missing` in .cpcap.yaml.",
     ),
     row(
         "input/unrendered-edit",

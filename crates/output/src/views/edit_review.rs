@@ -13,10 +13,6 @@ use crate::views::diff::CheckOutcome;
 use crate::views::diff::summarize_cause;
 use crate::views::diff::{ChangeReport, ReportExtent, ReportStatus};
 
-/// Introduces [`EditReview::accept_entries`].
-pub const ACCEPT_HELP: &str =
-    "help: if this is intended, add to the list `check.accept` in .cpcap.yaml:";
-
 /// How much of the report is shown. Each level includes the previous one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReviewDetail {

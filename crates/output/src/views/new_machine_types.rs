@@ -91,7 +91,8 @@ pub fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
             "Unlike their neighbors, the new types have no {fields}; --like copies such fields."
         ));
     }
-    if !addition.added.is_empty() {
+    // A project's profile has no regions.
+    if !addition.added.is_empty() && addition.profile.project_name().is_none() {
         lines.push("Availability in zones was not set. List a type in `unavailableMachineTypes` of each zone that lacks it.".to_owned());
     }
     lines

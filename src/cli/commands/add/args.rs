@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 use cpcap_input::flags::{CatalogArgs, ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use cpcap_input::values::{self, TimeArg};
 
+use crate::cli::destination::parse_format;
 use crate::cli::edits::EditInputArgs;
 
 /// Add a version or machine types, or promote a version from preview.
@@ -89,7 +90,7 @@ pub(in crate::cli) struct AddArgs {
     /// Edit every matching CloudProfile.
     ///
     /// All edits are validated before any file is written. JSON output becomes an array.
-    #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]
+    #[arg(long, help_heading = "Input")]
     pub all_profiles: bool,
     #[command(flatten)]
     pub inputs: EditInputArgs,
@@ -105,7 +106,7 @@ pub(in crate::cli) struct AddArgs {
     #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
     pub force: bool,
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<AddFormat>(), default_value_t, help_heading = "Output")]
     pub format: AddFormat,
     /// Do not truncate the lists in the review of the edit.
     #[arg(long, help_heading = "Output")]

@@ -19,7 +19,7 @@ pub(super) fn read_artifacts(
     io: &mut Io<'_>,
 ) -> CliResult<Option<ArtifactTable>> {
     if args.what != AddWhat::Image && !args.artifacts.is_empty() {
-        return Err(CliError::usage("--artifacts only applies to `cpcap add image`"));
+        return Err(CliError::usage("--artifacts only applies to `add image`"));
     }
     let limit = args.inputs.input.max_file_size;
     let mut tables = Vec::new();

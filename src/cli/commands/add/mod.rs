@@ -302,7 +302,7 @@ fn parse_entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Ve
         AddWhat::MachineType => EntryKind::MachineType,
         AddWhat::Capability => {
             return Err(CliError::usage(
-                "to add a capability, use `cpcap migrate --capability NAME=VALUE,VALUE`",
+                "to add a capability, use `cpcap migrate --capability NAME=FIRST,SECOND`",
             ));
         }
     };

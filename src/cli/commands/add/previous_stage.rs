@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use cpcap_analysis::landscape::InputFile;
+use cpcap_base::source::STDIN;
 use cpcap_base::source::Sources;
 use cpcap_host::Io;
-use cpcap_input::flags::{InputArgs, STDIN, StoredArgs};
+use cpcap_input::flags::{InputArgs, StoredArgs};
 use cpcap_input::runner::{InputRequest, LoadedInputs, Loader};
 
 use crate::cli::edits::landscape_policy;

@@ -119,6 +119,6 @@ fn require_objects(result: &CheckResult, args: &CheckArgs) -> CliResult<()> {
     Err(CliError::input(format!(
         "nothing was checked, because neither revision yields a CloudProfile, \
          NamespacedCloudProfile or Shoot{scope}; list sources that render under `landscapes` in \
-         {NAME}, or render them yourself and use `cpcap check --rendered`"
+         {NAME}, or render them yourself and use `cpcap check --rendered OLD NEW`"
     )))
 }

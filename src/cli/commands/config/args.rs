@@ -4,6 +4,8 @@ use clap::{Args, ValueEnum};
 use cpcap_input::flags::ConfigFileArgs;
 use cpcap_input::settings::args::SettingsArgs;
 
+use crate::cli::destination::parse_format;
+
 /// Show the effective configuration.
 ///
 /// The output is a valid configuration file. Comments give the source of each setting: a flag, a
@@ -13,7 +15,7 @@ use cpcap_input::settings::args::SettingsArgs;
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct ConfigArgs {
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<ConfigFormat>(), default_value_t, help_heading = "Output")]
     pub format: ConfigFormat,
     /// Omit the comments.
     #[arg(long, short = 'q', help_heading = "Output")]

@@ -12,6 +12,8 @@ use cpcap_input::values::{self, TimeArg};
 use cpcap_output::pages::{ComparedInputs, ComparisonInfo};
 use cpcap_output::views::diff::ReportExtent;
 
+use crate::cli::destination::parse_format;
+
 /// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;
 
@@ -50,7 +52,7 @@ pub(in crate::cli) struct DiffArgs {
     pub apply: ApplyModeArgs,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<DiffFormat>(), default_value_t, help_heading = "Output")]
     pub format: DiffFormat,
     /// Do not truncate lists of affected objects.
     ///

@@ -51,7 +51,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         if !proposal.templates.is_empty() {
             io.complain(&format!(
                 "warning: cpcap cannot evaluate {}. To have the resulting objects checked, render \
-                 them and use `cpcap check --rendered`. If they are never deployed, use `exclude`",
+                 them and use `cpcap check --rendered OLD NEW`. If they are never deployed, use `exclude`",
                 join_truncated(&proposal.templates, MAX_REMARKS, MAX_REMARKS)
             ));
         } else if !proposal.has_objects {

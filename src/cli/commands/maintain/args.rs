@@ -4,12 +4,13 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
 use cpcap_input::flags::{
-    ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
+    CatalogArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
 };
 use cpcap_input::settings::args::ReleaseArgs;
 use cpcap_input::values::{self, TimeArg};
 
 use crate::cli::commands::retire::args::GroupBy;
+use crate::cli::destination::parse_format;
 use crate::cli::shoot_selection::ShootArgs;
 
 /// Simulate automatic and forced Shoot upgrades.
@@ -67,6 +68,8 @@ pub(in crate::cli) struct MaintainArgs {
     #[command(flatten)]
     pub context: ContextArgs,
     #[command(flatten)]
+    pub catalogs: CatalogArgs,
+    #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]
     pub release: ReleaseArgs,
@@ -76,7 +79,7 @@ pub(in crate::cli) struct MaintainArgs {
     pub preview: PreviewArgs,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<MaintainFormat>(), default_value_t, help_heading = "Output")]
     pub format: MaintainFormat,
     /// Group the updates of all Shoots by version and date.
     ///

@@ -41,6 +41,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         needs_shoots: has_shoots,
         notes_missing_export: args.format == Default::default() && io.are_directories(&args.paths),
         reports_coverage: !args.display.quiet && has_shoots,
+        machine_catalogs: args.catalogs.files(),
         consults_catalogs: has_shoots,
         ..InputRequest::new(&args.input, &args.paths)
     };

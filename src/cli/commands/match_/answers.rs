@@ -1,9 +1,11 @@
 //! Answers the query for each profile, in a form that outlives its merge.
 
 use cpcap_analysis::messages::artifacts;
+use cpcap_analysis::messages::variants::suggest_migration;
 use cpcap_analysis::profile_errors::{ProfileError, UnknownAnswer};
 use cpcap_analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use cpcap_analysis::{Snapshot, Uncertainty};
+use cpcap_base::advice::Call;
 use cpcap_base::model::path::FieldPath;
 use cpcap_base::model::time::Time;
 use cpcap_gardener::matching::{QueriedKind, ResolvedQuery};
@@ -31,6 +33,7 @@ pub(super) struct MatchRun<'r, 'a> {
     pub selected: &'r [ProfileObjects<'a>],
     pub validated: &'r ValidatedProfiles<'a>,
     pub now: Time,
+    pub call: &'r Call,
 }
 
 /// Why a profile cannot be queried.
@@ -180,7 +183,10 @@ impl<'r, 'a> MatchRun<'r, 'a> {
                 let names_machine_type = !self.options.query.names_one_machine_type();
                 answer.quiet = Some(QuietLines::new(mapped, names_machine_type));
             }
-            MatchFormat::Human => answer.text = view::render_text(mapped, self.view_options),
+            MatchFormat::Human => {
+                let migration = suggest_migration(self.call, matched.profile.item);
+                answer.text = view::render_text(mapped, migration.as_deref(), self.view_options);
+            }
             MatchFormat::Json if self.selected.len() == 1 => {
                 answer.json_report = self.render_json(mapped, result.verdict);
             }

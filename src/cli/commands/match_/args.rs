@@ -11,6 +11,8 @@ use cpcap_input::flags::{
 use cpcap_input::settings::args::ReleaseArgs;
 use cpcap_input::values::ImageSelector;
 
+use crate::cli::destination::parse_format;
+
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
        cpcap match [OPTIONS] --image <NAME> [PATH]...
@@ -37,17 +39,17 @@ pub(in crate::cli) struct MatchArgs {
     /// Machine type name or glob.
     ///
     /// Quote globs to protect them from the shell. Can be repeated.
-    #[arg(long = "machine-type", short = 'm', value_name = "NAME", value_parser = NamePattern::new)]
+    #[arg(long = "machine-type", short = 'm', value_delimiter = ',', value_name = "NAME", value_parser = NamePattern::new)]
     pub machine_types: Vec<NamePattern>,
     /// Image name or glob, optionally with :VERSION.
     ///
     /// Can be repeated.
-    #[arg(long = "image", short = 'i', value_name = "NAME", value_parser = ImageSelector::parse)]
+    #[arg(long = "image", short = 'i', value_delimiter = ',', value_name = "NAME", value_parser = ImageSelector::parse)]
     pub images: Vec<ImageSelector>,
     /// Image version, version prefix or glob.
     ///
     /// A prefix such as 1592 or 1592.9 selects all versions that start with it. Can be repeated.
-    #[arg(long = "version", value_name = "VERSION", value_parser = VersionPattern::new)]
+    #[arg(long = "version", value_delimiter = ',', value_name = "VERSION", value_parser = VersionPattern::new)]
     pub versions: Vec<VersionPattern>,
     /// Show the machine type and image for a bastion.
     ///
@@ -59,7 +61,7 @@ pub(in crate::cli) struct MatchArgs {
     /// Shows the CPUs, memory, GPUs and unavailable zones of each machine type. On its own, lists all
     /// machine types. With `--image` or `--explain`, also shows the image reference, such as the AMI.
     /// By default, all regions are checked and identical results are grouped. Can be repeated.
-    #[arg(long = "region", short = 'r', value_name = "REGION")]
+    #[arg(long = "region", short = 'r', value_delimiter = ',', value_name = "REGION")]
     pub regions: Vec<String>,
 
     /// Require secure boot (preview).
@@ -96,7 +98,7 @@ pub(in crate::cli) struct MatchArgs {
     pub clock: ClockArgs,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<MatchFormat>(), default_value_t, help_heading = "Output")]
     pub format: MatchFormat,
     /// Show why each flavor is selected or rejected.
     ///

@@ -95,6 +95,7 @@ impl<'c> MatchCommand<'c> {
             selected: &selected,
             validated: &validated,
             now: loaded.settings.now,
+            call: &loaded.settings.call,
         };
         let queried = run.query_profiles(problems);
         self.source.report_unreadable_files(snapshot, &selected, !queried.is_empty(), problems, io);

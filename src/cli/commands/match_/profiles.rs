@@ -13,6 +13,7 @@ use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::FileId;
 use cpcap_gardener::matching::Matcher;
 use cpcap_host::{CliError, CliResult, Io};
+use cpcap_input::flags::{PROFILE_VARIABLE, list_default_profiles};
 use cpcap_input::input_errors;
 use cpcap_input::inputs::has_manifest_extension;
 use cpcap_input::profile_selection::ProfileSelection;
@@ -24,9 +25,6 @@ use cpcap_ops::match_::{COMPATIBILITY_FIELDS, MatchOptions};
 use super::MatchCommand;
 use super::args::MatchArgs;
 use crate::cli::problems::ProblemReporter;
-
-/// The environment variable that provides the default for `--profile`.
-const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";
 
 /// Selects and validates the profiles to query, and reports those that lack their parent.
 pub(super) fn select_and_validate<'a>(
@@ -79,10 +77,7 @@ impl ProfileSource {
     pub(crate) fn new(args: &MatchArgs, io: &Io<'_>) -> Self {
         let mut profiles = args.profile.profiles.clone();
         if profiles.is_empty() && args.paths.is_empty() {
-            let variable = (io.env)(PROFILE_VARIABLE).unwrap_or_default();
-            profiles.extend(
-                std::env::split_paths(&variable).filter(|path| !path.as_os_str().is_empty()),
-            );
+            profiles = list_default_profiles(io);
         }
         let paths = args.paths.iter().chain(&profiles).cloned().collect();
         Self { profiles, paths }

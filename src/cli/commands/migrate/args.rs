@@ -6,6 +6,7 @@ use clap::{ArgAction, Args, ValueEnum};
 use cpcap_input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use cpcap_ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment, MigrationStep};
 
+use crate::cli::destination::parse_format;
 use crate::cli::edits::EditInputArgs;
 
 /// Migrate profiles to machine capabilities, or add a capability.
@@ -110,6 +111,8 @@ pub(in crate::cli) struct MigrateArgs {
         long,
         short = 'f',
         value_enum,
+        value_name = "FORMAT[=FILE]",
+        value_parser = parse_format::<MigrateFormat>(),
         default_value_t,
         conflicts_with = "diff",
         help_heading = "Output"

@@ -55,7 +55,8 @@ fn migrate_landscape(
     shown: &mut view::ShownSections,
     io: &mut Io<'_>,
 ) -> CliResult {
-    if args.profile_name.is_none() {
+    let profile = args.profile_name.as_deref().or(loaded.selection.name_in_shared_file());
+    if profile.is_none() {
         loaded.selection.require_whole_files()?;
     }
     let sources = &loaded.sources;
@@ -78,7 +79,7 @@ fn migrate_landscape(
         stage: args.stage.map(MigrationStep::from),
         force: args.force,
         skipped: &[],
-        profile: args.profile_name.as_deref(),
+        profile,
         images: &args.set_image,
         has_catalog_option: !args.machine_catalog.is_empty(),
         omits_harmless: !args.expand && args.format != MigrateFormat::Json,
@@ -86,7 +87,7 @@ fn migrate_landscape(
     let mut plan =
         plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
     let mut skipped = Vec::new();
-    if !plan.refused.is_empty() && args.profile_name.is_none() {
+    if !plan.refused.is_empty() && profile.is_none() {
         for profile in list_unsupported_profiles(migration_inputs, &settings.provider_rules) {
             let landscape = loaded.landscape().map(|name| format!("[{name}] ")).unwrap_or_default();
             io.complain(&format!("{landscape}skipped {}: {}", profile.title, profile.reason));

@@ -8,6 +8,8 @@ use cpcap_input::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, Prof
 use cpcap_input::flags::{InputArgs, ProviderArgs};
 use cpcap_input::settings::args::GateArgs;
 
+use crate::cli::destination::parse_format;
+
 /// Merge NamespacedCloudProfiles with their parents.
 ///
 /// Prints each object with the `status.cloudProfileSpec` that the Gardener controller computes.
@@ -38,7 +40,7 @@ pub(in crate::cli) struct RenderArgs {
     /// Output format.
     ///
     /// Each object is printed as a separate document.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<RenderFormat>(), default_value_t, help_heading = "Output")]
     pub format: RenderFormat,
     /// What to print.
     #[arg(long = "as", value_name = "SHAPE", value_enum, default_value_t, help_heading = "Output")]

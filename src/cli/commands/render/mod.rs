@@ -151,10 +151,11 @@ fn render_profiles(
     if rendered.is_empty() && !failed {
         input_errors::print_missing_namespaced_profile(landscape, io);
         if landscape.items.iter().any(|item| item.object.kind == ObjectKind::CloudProfile) {
-            io.print_detail(
-                "help: `render` merges a project's profile into its parent. `cpcap table` shows what \
-                 a CloudProfile offers, and `helm template` or `kustomize build` prints its manifest",
-            );
+            io.print_detail(&format!(
+                "help: `render` merges a project's profile into its parent. {} shows what a \
+                 CloudProfile offers, and `helm template` or `kustomize build` prints its manifest",
+                loaded.settings.call.advise("table")
+            ));
         }
         failed = true;
     }
@@ -261,9 +262,9 @@ fn print_diagnostics(
     }
     if object.errors > 0 {
         let errors = messages::pluralize(object.errors, "error");
+        let lint = loaded.settings.call.advise("lint");
         io.complain(&format!(
-            "{name}: the API server would reject the object with {errors}; run `cpcap lint` for \
-             details"
+            "{name}: the API server would reject the object with {errors}; run {lint} for details"
         ));
     }
 }

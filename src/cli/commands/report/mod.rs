@@ -29,6 +29,7 @@ use cpcap_output::pages::{
 };
 use cpcap_output::views::unknown::describe_error;
 
+use crate::cli::problems::describe_missing_profile;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 
 use args::ReportArgs;
@@ -102,9 +103,7 @@ fn write_report(
         problems.input.iter().map(|problem| describe_uncertainty(problem, sources)).collect();
     if profiles.is_empty() {
         if unread.is_empty() && loaded.failures.is_empty() {
-            io.complain(
-                "the input has no CloudProfile; `cpcap lint --verbose` lists skipped documents",
-            );
+            io.complain(&describe_missing_profile(&loaded.settings.call));
         }
 
         return Ok(Exit::Failure);

@@ -7,6 +7,7 @@ use cpcap_analysis::profile_errors::ProfileErrors;
 use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
 use cpcap_analysis::resolution::extension;
 use cpcap_analysis::resolution::parents::ParentIndex;
+use cpcap_base::advice::Advice;
 use cpcap_base::source::{Place, Sources};
 use cpcap_gardener::provider;
 use cpcap_input::input_errors;
@@ -57,8 +58,9 @@ pub(super) fn find_gaps(
         && let Some(item) = profile_and_parent.find(is_unread)
     {
         others.push(format!(
-            "{}: some fields are unreadable; run `cpcap lint` for details",
-            messages::describe_object(item)
+            "{}: some fields are unreadable; run {} for details",
+            messages::describe_object(item),
+            Advice::lint_source(item.source)
         ));
     }
     let provider_type = *profile.profile.provider_type;

@@ -4,11 +4,12 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use cpcap_input::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
-    ProviderArgs,
+    CatalogArgs, ClockArgs, ContextArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs,
+    ProfileArgs, ProviderArgs,
 };
 use cpcap_input::settings::args::GateArgs;
 
+use crate::cli::destination::parse_format;
 use crate::cli::shoot_selection::ShootArgs;
 
 /// Show Shoots after defaulting.
@@ -34,6 +35,8 @@ pub(in crate::cli) struct ResolveArgs {
     #[command(flatten)]
     pub context: ContextArgs,
     #[command(flatten)]
+    pub catalogs: CatalogArgs,
+    #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]
     pub gates: GateArgs,
@@ -48,7 +51,7 @@ pub(in crate::cli) struct ResolveArgs {
     pub operation: OperationArg,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<ResolveFormat>(), default_value_t, help_heading = "Output")]
     pub format: ResolveFormat,
     /// Print the defaulted manifests to stdout.
     ///

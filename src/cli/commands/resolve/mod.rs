@@ -24,8 +24,8 @@ use args::{ResolveArgs, ResolveFormat};
 pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
     if args.explain && matches!(args.format, ResolveFormat::Csv | ResolveFormat::Json) {
         return Err(CliError::usage(
-            "--explain supports the table and markdown formats; `cpcap match --format json` has \
-             the same details",
+            "--explain supports the table and markdown formats; `cpcap match -m TYPE --format json` \
+             has the same details",
         ));
     }
     let request = InputRequest {
@@ -39,6 +39,7 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         // A stored Shoot has no manifest to print.
         subject: if args.print { CommandSubject::Manifests } else { CommandSubject::Shoots },
         reports_coverage: !args.display.quiet,
+        machine_catalogs: args.catalogs.files(),
         consults_catalogs: !args.print,
         ..InputRequest::new(&args.input, &args.paths)
     };

@@ -1,9 +1,10 @@
 //! The arguments of `cpcap retire`.
 
 use clap::{Args, ValueEnum};
-use cpcap_input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use cpcap_input::flags::{CatalogArgs, ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use cpcap_input::values::{self, TimeArg};
 
+use crate::cli::destination::parse_format;
 use crate::cli::edits::EditInputArgs;
 
 /// Deprecate and remove a version, machine type or capability.
@@ -43,10 +44,12 @@ pub(in crate::cli) struct RetireArgs {
     /// Edit every matching profile.
     ///
     /// All edits are validated before any file is written. JSON output becomes an array.
-    #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]
+    #[arg(long, help_heading = "Input")]
     pub all_profiles: bool,
     #[command(flatten)]
     pub inputs: EditInputArgs,
+    #[command(flatten)]
+    pub catalogs: CatalogArgs,
 
     /// Expiration date for the version.
     ///
@@ -65,7 +68,7 @@ pub(in crate::cli) struct RetireArgs {
     #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
     pub force: bool,
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<RetireFormat>(), default_value_t, help_heading = "Output")]
     pub format: RetireFormat,
     /// Group the affected Shoots.
     ///

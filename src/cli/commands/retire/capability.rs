@@ -20,9 +20,10 @@ pub(super) fn reject_entry_options(args: &RetireArgs) -> CliResult<()> {
         ("--group-by", args.group_by.is_some()),
         ("--format csv", args.format == RetireFormat::Csv),
     ];
+    let uses = args.inputs.input.call.advise("uses").option("flavor", "NAME=VALUE");
     match options.into_iter().find(|(_, is_set)| *is_set) {
         Some((option, _)) => Err(CliError::usage(format!(
-            "{option} does not apply to a capability; `cpcap uses --flavor NAME=VALUE` lists its users"
+            "{option} does not apply to a capability; {uses} lists its users"
         ))),
         None => Ok(()),
     }
@@ -46,7 +47,8 @@ pub(super) fn retire_in_landscape(
     let (plans, texts) = plan_capability_retirement(inputs, retired, profiles, &loaded.settings)
         .map_err(CliError::operation)?;
     for plan in &plans {
-        let view = CapabilityView { retired, plan, expand: args.expand };
+        let view =
+            CapabilityView { retired, plan, call: &loaded.settings.call, expand: args.expand };
         if args.format != RetireFormat::Json {
             edits.reports.push(render_document(args, view.document(), io));
         }

@@ -62,6 +62,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == RetireFormat::Table,
         notes_missing_export: args.format == RetireFormat::Table,
+        machine_catalogs: args.catalogs.files(),
         consults_catalogs: true,
         ..args.inputs.request(&paths)
     };
@@ -230,9 +231,11 @@ impl RetireRun<'_, '_> {
             io.complain(&sentence);
         }
         if !plan.unknown.is_empty() && !args.force {
-            io.complain(
-                "help: correct the errors that `cpcap lint` reports, or use --write --force",
-            );
+            let lint =
+                messages::advise_for_profile(&self.loaded.settings.call, "lint", plan.profile);
+            io.complain(&format!(
+                "help: correct the errors that {lint} reports, or use --write --force"
+            ));
             edits.is_blocked = true;
             self.is_complete = false;
             return Ok(());

@@ -4,6 +4,8 @@ use clap::{Args, ValueEnum};
 use cpcap_input::flags::DisplayArgs;
 use cpcap_input::values;
 
+use crate::cli::destination::parse_format;
+
 /// List the lint rules.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
@@ -13,7 +15,7 @@ pub(in crate::cli) struct RulesArgs {
     #[arg(value_name = "RULE", value_parser = values::parse_rule_selector)]
     pub rules: Vec<String>,
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t)]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<RulesFormat>(), default_value_t)]
     pub format: RulesFormat,
     #[command(flatten)]
     pub display: DisplayArgs,

@@ -14,6 +14,8 @@ use cpcap_input::settings::args::ReleaseArgs;
 use cpcap_input::values::{self, ImageSelector};
 use cpcap_ops::table::{TableFilters, TableKind};
 
+use crate::cli::destination::parse_format;
+
 /// Show a compatibility or availability matrix.
 ///
 /// Prints one table per profile. NamespacedCloudProfiles are merged with their parents. Machine
@@ -95,7 +97,7 @@ pub(in crate::cli) struct TableArgs {
     pub clock: ClockArgs,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<MatrixFormat>(), default_value_t, help_heading = "Output")]
     pub format: MatrixFormat,
     /// Use only ASCII symbols and borders.
     #[arg(long, help_heading = "Output")]

@@ -13,6 +13,7 @@ use cpcap_analysis::profile_errors::UnknownAnswer;
 use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileName, ProfileObjects,
 };
+use cpcap_base::advice::Call;
 use cpcap_base::config::Preview;
 use cpcap_base::model::time::Time;
 use cpcap_base::source::Sources;
@@ -30,7 +31,9 @@ use cpcap_output::profile_order::order_parents_first;
 use cpcap_output::views::projects::write_projects;
 use cpcap_output::views::table::{self as view, TableDisplayOptions};
 
-use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
+use crate::cli::problems::{
+    AnalysisCommand, ProblemReporter, describe_missing_profile, with_snapshot,
+};
 
 use args::{MatrixFormat, TableArgs};
 
@@ -127,10 +130,7 @@ fn tabulate_landscape<'a>(
         && problems.is_empty()
         && loaded.failures.is_empty();
     if no_profiles {
-        errors.push(
-            "the input has no CloudProfile; `cpcap lint --verbose` lists skipped documents"
-                .to_owned(),
-        );
+        errors.push(describe_missing_profile(&loaded.settings.call));
     }
     let mut empty = Vec::new();
     let (options, style) = select_layout(args, loaded.settings.now);
@@ -216,7 +216,7 @@ fn tabulate_landscape<'a>(
     let shown = tables.len();
     if shown > 0 {
         print_tables(args, tables, page_options, sources, io)?;
-        print_migration_note(args, &profiles, io)?;
+        print_migration_note(args, &profiles, &loaded.settings.call, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -230,15 +230,14 @@ fn tabulate_landscape<'a>(
 fn print_migration_note(
     args: &TableArgs,
     profiles: &[ProfileObjects<'_>],
+    call: &Call,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     if args.format != MatrixFormat::Table || args.display.quiet || !args.kind().is_compatibility() {
         return Ok(());
     }
     let mut parents = profiles.iter().filter(|profile| profile.parent.is_none());
-    if let Some(advice) =
-        parents.find_map(|profile| suggest_migration(profile.item.body.profile()?))
-    {
+    if let Some(advice) = parents.find_map(|profile| suggest_migration(call, profile.item)) {
         io.stdout.flush()?;
         io.complain(&format!("note: {advice}"));
     }

@@ -8,6 +8,7 @@ use cpcap_input::settings::args::ReleaseArgs;
 use cpcap_input::values::parse_flavor;
 use cpcap_output::views::uses::UsageFilter;
 
+use crate::cli::destination::parse_format;
 use crate::cli::shoot_selection::ShootArgs;
 
 /// Show which Shoots use each version and machine type.
@@ -51,7 +52,7 @@ pub(in crate::cli) struct UsesArgs {
     pub provider_image: Option<String>,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<UsesFormat>(), default_value_t, help_heading = "Output")]
     pub format: UsesFormat,
     /// Do not truncate long lists.
     ///

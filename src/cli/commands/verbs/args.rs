@@ -8,6 +8,8 @@ use cpcap_input::settings::args::ReleaseArgs;
 use cpcap_input::values;
 use cpcap_output::views::verbs::RbacSubject;
 
+use crate::cli::destination::parse_format;
+
 /// Show the RBAC verbs required for NamespacedCloudProfiles.
 ///
 /// Setting or changing `spec.kubernetes`, `spec.machineImages` or `spec.providerConfig` requires a
@@ -35,7 +37,7 @@ pub(in crate::cli) struct VerbsArgs {
     pub release: ReleaseArgs,
 
     /// Output format.
-    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
+    #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<VerbsFormat>(), default_value_t, help_heading = "Output")]
     pub format: VerbsFormat,
     #[command(flatten)]
     pub display: DisplayArgs,

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use cpcap_base::config::file::FEATURE_GATES;
 use cpcap_base::finding::ErrorType::Invalid;
 use cpcap_base::release::Behavior;
 
@@ -190,10 +191,11 @@ fn validate_domain_change(context: &ValidationContext<'_, '_>, previous: ShootFi
     if !has_gate || !gates.contains("MutableShootDomains") {
         let violation = domain.immutable(previous);
         if has_gate && !context.request.deployment.release.is_assumed() {
-            violation.help(
-                "revert the change, or create a new Shoot. If your garden enables the feature gate \
-                 `MutableShootDomains`, add it to `feature-gates` in .cpcap.yaml",
-            );
+            violation.help(format!(
+                "revert the change, or create a new Shoot. If your garden enables the feature gate, \
+                 set {}",
+                FEATURE_GATES.advise("{MutableShootDomains: true}")
+            ));
         }
         return;
     }

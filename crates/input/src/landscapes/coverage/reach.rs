@@ -15,6 +15,7 @@ use std::sync::Arc;
 
 use cpcap_analysis::messages::{join_truncated, join_with_and, truncate_list};
 use cpcap_base::config::baseline::is_baseline;
+use cpcap_base::config::file::ALLOW_MISSING;
 use cpcap_base::config::file::NAME;
 use cpcap_base::coverage::{UNREAD_EDIT, UNTRACED_EDIT};
 use cpcap_base::revisions::Revisions;
@@ -302,7 +303,7 @@ fn add_notes(loader: &mut ManifestLoader<'_>, traced: &[(&str, Reach)], scope: C
             Obstacle::Script { .. } | Obstacle::ScriptInput { .. } => {
                 let message = format!("{} {obstacle}", loader.display_name(path));
                 let help = format!(
-                    "if it sets values, use `cpcap check --rendered`. Otherwise add it to `exclude` in {NAME}"
+                    "if it sets values, use `cpcap check --rendered OLD NEW`. Otherwise add it to `exclude` in {NAME}"
                 );
                 loader.add_note(path, UNTRACED_EDIT, message, &help);
             }
@@ -316,7 +317,9 @@ fn add_notes(loader: &mut ManifestLoader<'_>, traced: &[(&str, Reach)], scope: C
     }
     let mut help = TEMPLATE_HELP.to_owned();
     if !scope.allows_templates {
-        help += ". To report only the files that a template or its script names, add `templates` to `check.allow-missing`";
+        help += &format!(
+            ". To report only the files that a template or its script names, add `templates` to {ALLOW_MISSING}"
+        );
     }
     for (obstacle, paths) in untraced {
         let names = paths.iter().map(|path| loader.display_name(path));

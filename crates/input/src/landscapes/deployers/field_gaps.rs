@@ -11,7 +11,7 @@ use crate::landscapes::deployers::unit::{GapScope, UnitGap};
 use crate::landscapes::files::content::string_at;
 use crate::repository::FileTree;
 
-const USE_RENDERED: &str = "render the objects and use `cpcap check --rendered`";
+const USE_RENDERED: &str = "render the objects and use `cpcap check --rendered OLD NEW`";
 
 /// Decodes `object`, which `file` defines, and returns a gap for each problem.
 pub(super) fn list_field_gaps(

@@ -13,7 +13,7 @@ const MAX_TRIALS: usize = 8;
 
 /// How to give cpcap the values that it cannot decrypt.
 pub(crate) const CLEAR_TEXT_HELP: &str = "leave the values that Gardener objects use unencrypted \
-    (`unencrypted_regex` in .sops.yaml), or render the decrypted files and use `cpcap check --rendered`";
+    (`unencrypted_regex` in .sops.yaml), or render the decrypted files and use `cpcap check --rendered OLD NEW`";
 
 pub(crate) fn has_ciphertext(text: &str) -> bool {
     text.contains(PREFIX)

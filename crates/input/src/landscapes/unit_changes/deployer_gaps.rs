@@ -142,7 +142,9 @@ fn find_undetermined_charts(
             let problem = "is part of a chart of Argo CD Applications that was not rendered";
             let help = match search.mode {
                 LoadMode::Plain => "use --render or `cpcap check`",
-                _ => "add an `argo-cd` source that leads to it, or use `cpcap check --rendered`",
+                _ => {
+                    "add an `argo-cd` source that leads to it, or use `cpcap check --rendered OLD NEW`"
+                }
             };
             loader.add_gap(&file, problem, help, search.selects(&file));
         }
@@ -309,7 +311,7 @@ fn format_help(
 ) -> String {
     let Some(target) = deployer.targets.first() else {
         return "copy the chart or base into the repository (`helm pull --untar`) and deploy that copy, \
-                or render it yourself and use `cpcap check --rendered`"
+                or render it yourself and use `cpcap check --rendered OLD NEW`"
             .to_owned();
     };
     if let Some(url) = &deployer.upstream
@@ -317,7 +319,7 @@ fn format_help(
     {
         return format!(
             "its `repoURL` is `{url}`, which is not a git remote. In a fork or mirror, add it with \
-             `git remote add upstream URL`; otherwise use `cpcap check --rendered`"
+             `git remote add upstream URL`; otherwise use `cpcap check --rendered OLD NEW`"
         );
     }
     let path = search.config_path(tree, target);
@@ -341,13 +343,13 @@ fn format_help(
         ),
         _ if inventory.chart_directories.contains(target) && deployer.overrides.is_null() => {
             format!(
-                "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape, or use `cpcap check --rendered`"
+                "add `- helm: {{chart: {path}}}` with the same `values` files to the sources of a landscape, or use `cpcap check --rendered OLD NEW`"
             )
         }
         _ if inventory.chart_directories.contains(target) => format!(
-            "move inline values to a values file, and add `- helm: {{chart: {path}, values: [FILE]}}` to the sources of a landscape, or use `cpcap check --rendered`"
+            "move inline values to a values file, and add `- helm: {{chart: {path}, values: [FILE]}}` to the sources of a landscape, or use `cpcap check --rendered OLD NEW`"
         ),
-        _ => "move its overrides to a kustomization, and make that a source of a landscape, or use `cpcap check --rendered`"
+        _ => "move its overrides to a kustomization, and make that a source of a landscape, or use `cpcap check --rendered OLD NEW`"
             .to_owned(),
     }
 }

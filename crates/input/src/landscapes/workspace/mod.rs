@@ -7,6 +7,7 @@ use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 
 use cpcap_analysis::landscape::InputFile;
+use cpcap_base::config::file::ALLOW_MISSING;
 use cpcap_base::config::file::{Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME};
 use cpcap_base::coverage::{EMPTY_LANDSCAPE, NO_OBJECTS};
 use cpcap_base::progress::{Count, Step};
@@ -271,7 +272,8 @@ impl<'a> Workspace<'a> {
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
         for gap in landscapes.iter_mut().flat_map(|landscape| &mut landscape.gaps) {
             if gap.is_template && gap.effect == GapEffect::Blocking && !allows_templates {
-                gap.help += ". To let such edits pass, add `templates` to `check.allow-missing`";
+                gap.help +=
+                    &format!(". To let such edits pass, add `templates` to {ALLOW_MISSING}");
             }
         }
         let mut unchecked_landscapes = std::mem::take(&mut self.unselected);
@@ -350,7 +352,7 @@ impl<'a> Workspace<'a> {
             let message =
                 "cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot in this repository";
             let help = format!(
-                "list their sources under `landscapes` in {NAME}, or render them and use `cpcap check --rendered`"
+                "list their sources under `landscapes` in {NAME}, or render them and use `cpcap check --rendered OLD NEW`"
             );
             self.loader.add_note("", NO_OBJECTS, message.to_owned(), &help);
         }

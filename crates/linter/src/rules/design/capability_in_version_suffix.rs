@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap_analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
+use cpcap_analysis::messages::variants::{describe_migration, is_hardware_variant};
 use cpcap_base::model::cloudprofile::MachineImageVersion;
 use cpcap_base::model::path::FieldPath;
 use cpcap_base::model::version::Version;
@@ -83,7 +83,7 @@ fn report(
         messages::quoted_short_list(group.versions.iter().map(|version| *version.version()), NAMED),
     );
     let help = if group.versions.iter().any(|version| is_hardware_variant(*version.version())) {
-        MIGRATION_HELP.to_owned()
+        describe_migration(&view.settings.call, view.item)
     } else if view.vocabulary.is_empty() {
         format!(
             "define a capability in `spec.machineCapabilities` whose values include {traits}, and \

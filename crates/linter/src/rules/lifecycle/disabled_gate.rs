@@ -1,3 +1,4 @@
+use cpcap_base::config::file::FEATURE_GATES;
 use cpcap_base::finding::ErrorType;
 use cpcap_base::message::Message;
 
@@ -35,11 +36,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .summarize("`lifecycle` needs the feature gate VersionClassificationLifecycle"),
             )
             .error(ErrorType::Forbidden)
-            .help(
+            .help(format!(
                 "write `classification` and `expirationDate` instead. The gate is disabled by \
-                 default. If your landscape enables it, set it under `feature-gates` in \
-                 .cpcap.yaml, or pass `--feature-gate VersionClassificationLifecycle=true`",
-            ),
+                 default. If your landscape enables it, set {}, or pass `--feature-gate \
+                 VersionClassificationLifecycle=true`",
+                FEATURE_GATES.advise("{VersionClassificationLifecycle: true}")
+            )),
         );
     });
 }

@@ -106,10 +106,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             date.date(),
             explain_missing_upgrade_path(dead_end.fault, excluded.as_ref(), QuoteStyle::Plain)
         );
+        let add = messages::advise_for_profile(&view.settings.call, "add", view.item);
+        let add = match dead_end.on {
+            StuckOn::Kubernetes(_) => add.word("kubernetes").word("VERSION"),
+            StuckOn::Image { .. } => add.word("image").word(component).word("VERSION"),
+        };
         reporter.report(
             FindingBuilder::new(version.because(), path, message)
                 .value(*version.version)
-                .help("add a version to upgrade to (`cpcap add`), or postpone the expiration"),
+                .help(format!("add a version to upgrade to ({add}), or postpone the expiration")),
         );
     }
 }

@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use cpcap_analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
+use cpcap_analysis::messages::variants::{describe_migration, is_hardware_variant};
 use cpcap_base::finding::Severity;
 use cpcap_base::model::cloudprofile::ExpirableVersion;
 use cpcap_base::model::lifecycle::Classification;
@@ -58,7 +58,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         for (number, minor) in minors {
             // `lifecycle/several-supported` reports what the API server rejects.
             if minor.len() > 1 && !minor.values().any(|(index, _)| rejected.contains(index)) {
-                let report = report(list, owner, number, &minor);
+                let report = report(view, list, owner, number, &minor);
                 // If nothing in the list is classified, the omission is probably deliberate.
                 reporter.report(if classified { report } else { report.severity(Severity::Note) });
             }
@@ -67,6 +67,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn report(
+    view: &ProfileView<'_>,
     list: &Path<'_>,
     owner: VersionOwner<'_>,
     (major, minor): (u64, u64),
@@ -103,7 +104,7 @@ fn report(
             versions.len()
         ),
     )
-    .help(suggest_remedy(versions));
+    .help(suggest_remedy(view, versions));
     for (_, version) in newest_first.take(NAMED - 1) {
         report = report.also(version.version.span, "this version is also supported");
     }
@@ -111,7 +112,7 @@ fn report(
 }
 
 /// A variant such as `-gen2` may be the only image for some hardware, so it must not be deprecated.
-fn suggest_remedy(versions: &Minor<'_, '_>) -> String {
+fn suggest_remedy(view: &ProfileView<'_>, versions: &Minor<'_, '_>) -> String {
     let variants: HashSet<_> =
         versions.keys().map(|version| list_features(version.pre, &BTreeSet::new())).collect();
     if variants.len() == 1 {
@@ -123,7 +124,7 @@ fn suggest_remedy(versions: &Minor<'_, '_>) -> String {
         "keep these versions, because they are different variants"
     };
     if versions.values().any(|(_, version)| is_hardware_variant(*version.version)) {
-        format!("{keep}. {MIGRATION_HELP}")
+        format!("{keep}. {}", describe_migration(&view.settings.call, view.item))
     } else {
         format!("{keep}. Suppress this finding if that is intended")
     }

@@ -33,10 +33,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             image_version(image, *version.version()),
             messages::quoted(text)
         );
+        let retire = messages::advise_for_profile(&view.settings.call, "retire", view.item);
+        let retire = retire.word("image").word(image).word(*version.version());
         reporter.report(
             FindingBuilder::new(constraint.span, path.field("kubeletVersionConstraint"), message)
                 .value(text)
-                .help("correct the constraint, or retire the version with `cpcap retire image`"),
+                .help(format!("correct the constraint, or retire the version with {retire}")),
         );
     });
 }

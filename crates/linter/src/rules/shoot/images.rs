@@ -1,6 +1,7 @@
 //! Finds alternative image versions to suggest when a pool's version is rejected.
 
 use cpcap_analysis::messages::answers::OTHER_VARIANT;
+use cpcap_base::advice::Advice;
 use cpcap_base::model::constraint::Operator;
 use cpcap_base::model::normalised::cmp_normalised;
 use cpcap_base::model::shoot::Worker;
@@ -11,7 +12,8 @@ use cpcap_gardener::image_selection::PoolPlacement;
 use cpcap_gardener::matching::IndexedImageVersion;
 
 use crate::rules::messages;
-use crate::rules::shoot::view::{ErrorView, ShootView};
+
+use crate::rules::shoot::view::{ErrorView, ProfileLookup, ShootView};
 
 /// Whether the pool's image version was defaulted.
 pub(super) fn is_defaulted(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
@@ -126,6 +128,14 @@ pub(super) fn describe_nearest_running<'a>(
     Some(format!("the nearest version that runs is {nearest}"))
 }
 
+/// Returns the `match` that lists the images for the rejected pool.
+pub(super) fn advise_match(view: &ErrorView<'_>) -> Option<Advice> {
+    let ProfileLookup::Known(profile, _) = view.profile else { return None };
+    let command = messages::advise_for_profile(&view.settings.call, "match", profile.item);
+    let command = command.option("machine-type", *view.pool()?.machine_type);
+    Some(command.option("region", *view.judged.shoot.region))
+}
+
 /// Lists the nearest versions of an image that the rejected pool could use, or returns `fallback`.
 pub(super) fn describe_compatible_versions(
     view: &ErrorView<'_>,
@@ -150,9 +160,11 @@ pub(super) fn describe_compatible_versions(
     } else if let Some(others) = list_running_images(view, image) {
         format!("no version of the image runs in this pool; these images do: {others}")
     } else if !failing.is_empty() {
-        "no compatible version of the image runs (see `cpcap match`): choose a different image or \
-         machine type"
-            .to_owned()
+        let details = advise_match(view).map(|command| format!(" (see {command})"));
+        format!(
+            "no compatible version of the image runs: choose a different image or machine type{}",
+            details.unwrap_or_default()
+        )
     } else {
         fallback.to_owned()
     }

@@ -42,12 +42,12 @@ pub(crate) fn report(
     } else {
         Message::new(problem).explain("The Shoot is admitted, but gets no machines")
     };
-    let remedy = suggest_remedy(reason);
+    let remedy = suggest_remedy(view, reason);
     let help = match images::describe_nearest_running(view, worker) {
         Some(nearest) => {
             format!("{remedy}. {}", messages::capitalize(&nearest))
         }
-        None => remedy.to_owned(),
+        None => remedy,
     };
     let mut report = view.report(message).help(help);
     if !rejected {
@@ -70,26 +70,35 @@ pub(crate) fn report(
     Some(report)
 }
 
-fn suggest_remedy(reason: &NoArtifact) -> &'static str {
+fn suggest_remedy(view: &ErrorView<'_>, reason: &NoArtifact) -> String {
+    let remedy = describe_remedy(reason);
+    let is_explained_by_match = matches!(
+        reason,
+        NoArtifact::Absent(AbsentEntry::Region { elsewhere: true })
+            | NoArtifact::Incompatible { .. }
+            | NoArtifact::Ambiguous(_)
+    );
+    match images::advise_match(view) {
+        Some(command) if is_explained_by_match => format!("{remedy} (see {command})"),
+        _ => remedy.to_owned(),
+    }
+}
+
+fn describe_remedy(reason: &NoArtifact) -> &'static str {
     match reason {
-        NoArtifact::UnknownMachineType => {
-            "choose a machine type that the profile has; `cpcap match` lists them"
-        }
+        NoArtifact::UnknownMachineType => "choose a machine type that the profile has",
         NoArtifact::Absent(AbsentEntry::Region { elsewhere: true }) => {
-            "choose a version available in the region (see `cpcap match --region`), or add the \
-             provider image to `providerConfig`"
+            "choose a version available in the region, or add the provider image to `providerConfig`"
         }
         NoArtifact::Absent(_) | NoArtifact::Elsewhere => {
             "choose a different version, or add the provider image to the profile's \
              `providerConfig`"
         }
         NoArtifact::Incompatible { .. } => {
-            "choose a different version or machine type (see `cpcap match`), or add a compatible \
-             provider image"
+            "choose a different version or machine type, or add a compatible provider image"
         }
         NoArtifact::Ambiguous(_) => {
-            "give the `providerConfig` flavors different capabilities, or remove one; `cpcap \
-             match` shows the ambiguity"
+            "give the `providerConfig` flavors different capabilities, or remove one"
         }
         NoArtifact::NoArchitecture(_) => "set the architecture in `providerConfig`",
         NoArtifact::Nameless(_) => "set the image reference in `providerConfig`",

@@ -1,4 +1,6 @@
 use cpcap_analysis::landscape::DecodedObject;
+use cpcap_base::config::file::APPLY_MODE;
+use cpcap_base::deployment::ApplyMode;
 use cpcap_base::finding::{Finding, Severity};
 use cpcap_base::message::Message;
 
@@ -40,9 +42,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 /// Rejects a manifest that is applied client-side, if it is too large for that.
 pub fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     if let Some(size) = excessive_size(manifest) {
-        let report = report_annotations_size(manifest, size)
-            .severity(Severity::Error)
-            .help("use `kubectl apply --server-side`, and set `apply-mode: server` in .cpcap.yaml");
+        let report =
+            report_annotations_size(manifest, size).severity(Severity::Error).help(format!(
+                "use `kubectl apply --server-side`, and set {}",
+                APPLY_MODE.advise(ApplyMode::Server.as_str())
+            ));
         RULE.object_reporter(manifest, out).report(report);
     }
 }

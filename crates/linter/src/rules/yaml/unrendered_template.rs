@@ -52,7 +52,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     ": cpcap did not check this document{}",
                     describe_other_markers(template.more, "document")
                 ));
-        let help = "render it with your own tool, and pass the result to `cpcap check --rendered` or \
+        let help = "render it with your own tool, and pass the result to `cpcap check --rendered OLD NEW` or \
                     `cpcap lint -`. To skip it, add it to `exclude` in .cpcap.yaml";
         (Severity::Error, message, help, MissingInput::Rendering)
     } else {

@@ -413,8 +413,9 @@ impl MigrationRun<'_> {
         let errors = errors.iter().map(|error| describe_error(error, item));
         Err(MigrationFailure {
             why: format!(
-                "{} already has errors; fix them first (run `cpcap lint` for details)",
-                messages::describe_object(item)
+                "{} already has errors; fix them first (run {} for details)",
+                messages::describe_object(item),
+                messages::advise_for_profile(&self.settings.call, "lint", item)
             ),
             details: messages::truncate_list(errors, MAX_LISTED_ERRORS, "and "),
         })

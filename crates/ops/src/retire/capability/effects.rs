@@ -116,6 +116,7 @@ fn describe_project(child: &DecodedObject<'_>, snapshot: &Snapshot<'_>) -> Capab
         name: child.object.qualified(),
         file: child.source.name().to_owned(),
         is_stored: child.is_stored_state(snapshot.sources),
+        path: child.source.has_own_path().then(|| child.source.name().to_owned()),
     }
 }
 

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cpcap_analysis::landscape::forms::ShootForm;
 use cpcap_analysis::landscape::{DecodedObject, parse_files};
 use cpcap_analysis::{Manifests, Snapshot, messages};
+use cpcap_base::advice::Call;
 use cpcap_base::config::Settings;
 use cpcap_base::model::cloudprofile::CapabilityDefinition;
 use cpcap_base::source::FileId;
@@ -109,6 +110,9 @@ pub enum CapabilityNeed {
         file: String,
         /// Whether it comes from an export, so that it has no manifest.
         is_stored: bool,
+        /// The file, unless it is rendered.
+        #[serde(skip)]
+        path: Option<String>,
     },
 }
 
@@ -140,7 +144,7 @@ pub fn plan_capability_retirement(
     let files = parse_files(inputs.sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(inputs.sources, &settings.provider_rules);
-    let positions = select_profiles(inputs, retired, profiles, &snapshot)?;
+    let positions = select_profiles(inputs, retired, profiles, &snapshot, &settings.call)?;
     let mut plans = Vec::new();
     let mut possible: BTreeMap<FileId, Vec<ObjectEditor<'_>>> = BTreeMap::new();
     let mut texts = BTreeMap::new();
@@ -179,6 +183,7 @@ fn select_profiles(
     retired: RetiredCapability<'_>,
     profiles: ProfileChoice<'_>,
     snapshot: &Snapshot<'_>,
+    call: &Call,
 ) -> Result<Vec<usize>, EditError> {
     let mut positions = profiles.list_candidates(inputs, snapshot)?;
     let definitions_at =
@@ -222,10 +227,8 @@ fn select_profiles(
         let advice = if retired.capability == ARCHITECTURE {
             String::new()
         } else {
-            format!(
-                "; use `cpcap retire capability {}` to remove the whole capability",
-                retired.capability
-            )
+            let retire = call.advise("retire").word("capability").word(retired.capability);
+            format!("; use {retire} to remove the whole capability")
         };
         return Err(EditError::Unresolved {
             reason: format!("{} is its only one{advice}", retired.title()),

@@ -5,7 +5,6 @@ use cpcap_analysis::messages::artifacts::describe_consequence;
 use cpcap_analysis::messages::kubelets::{
     NO_KUBERNETES, describe_restriction, name_restricted_versions,
 };
-use cpcap_analysis::messages::variants::suggest_migration;
 use cpcap_analysis::messages::{capitalize, format_document, join_with_and, quoted};
 use cpcap_base::model::lifecycle::Classification;
 use cpcap_gardener::flavor_map::Answer;
@@ -20,7 +19,7 @@ use crate::views::match_::printer::{MatchStatus, machine_name, version_name, wri
 use crate::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
-pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
+pub(super) fn write_heading(view: &MappedResult<'_>, migration: Option<&str>, out: &mut Document) {
     let mut place = format_document(view.file, view.document);
     if !view.prefix.is_root() {
         place += &format!(", {}", view.prefix);
@@ -40,7 +39,7 @@ pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
             "Legacy format (no machineCapabilities): only the architecture is compared.",
         );
     }
-    if let Some(advice) = suggest_migration(view.matcher.profile()) {
+    if let Some(advice) = migration {
         out.paragraph(0, format!("{advice}."));
     }
 }

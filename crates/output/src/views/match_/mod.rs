@@ -51,11 +51,15 @@ pub struct MatchDisplayOptions {
     pub explain: bool,
 }
 
-/// Renders the result for one profile for a terminal.
+/// Renders the result for one profile for a terminal. `migration` is the advice on its variants.
 #[must_use]
-pub fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions) -> Document {
+pub fn render_text(
+    view: &MappedResult<'_>,
+    migration: Option<&str>,
+    options: MatchDisplayOptions,
+) -> Document {
     let mut out = Document::default();
-    messages::write_heading(view, &mut out);
+    messages::write_heading(view, migration, &mut out);
     if let Some(bastion) = &view.bastion {
         bastion::write(view, bastion, options, &mut out);
         return out;

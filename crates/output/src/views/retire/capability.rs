@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use cpcap_analysis::messages::{join_truncated, join_with_and, pluralize};
-use cpcap_base::shell::quote_argument;
+use cpcap_base::advice::{Advice, Call};
 use cpcap_ops::retire::capability::{CapabilityNeed, CapabilityPlan, RetiredCapability};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -38,6 +38,7 @@ impl<'a> CapabilityReport<'a> {
 pub struct CapabilityView<'v> {
     pub retired: RetiredCapability<'v>,
     pub plan: &'v CapabilityPlan,
+    pub call: &'v Call,
     /// Whether to print lists in full.
     pub expand: bool,
 }
@@ -103,7 +104,8 @@ impl CapabilityView<'_> {
             let versions =
                 self.name(&Vec::from_iter(removal.versions_with_removed_flavors.iter().cloned()));
             text += &format!(
-                ". The flavors of {versions} that have no other value go, with their provider images"
+                ". It also removes the flavors that have only this value from {versions}, with their \
+                 provider images"
             );
         }
         text
@@ -114,24 +116,16 @@ impl CapabilityView<'_> {
         let spelling =
             value.map_or_else(|| capability.to_owned(), |value| format!("{capability}={value}"));
         let word = value.unwrap_or(capability);
-        // Without it, `retire` would edit the parent's entry of the same name.
-        let project = self.plan.profile.project_name();
-        let scope = project
-            .map(|name| format!(" --profile-name {}", quote_argument(&name)))
-            .unwrap_or_default();
         match need {
             CapabilityNeed::MachineType { name, pools } => {
                 let users = if pools.is_empty() { String::new() } else { format!(", and is used by {}", self.name(pools)) };
-                format!(
-                    "Machine type {name} has only `{word}`{users}. Retire it: `cpcap retire machine-type {}{scope}`",
-                    quote_argument(name)
-                )
+                let retire = self.advise_retire("machine-type").word(name);
+                format!("Machine type {name} has only `{word}`{users}. Retire it: {retire}")
             }
-            CapabilityNeed::Version { image, version } => format!(
-                "Every flavor of {image} {version} has only `{word}`. Retire that version: `cpcap retire image {} {}{scope}`",
-                quote_argument(image),
-                quote_argument(version)
-            ),
+            CapabilityNeed::Version { image, version } => {
+                let retire = self.advise_retire("image").word(image).word(version);
+                format!("Every flavor of {image} {version} has only `{word}`. Retire that version: {retire}")
+            }
             CapabilityNeed::Pools { pools, before, after } => {
                 let outcome = match after {
                     Some(after) if value.is_some() => format!("the flavor {after}"),
@@ -142,7 +136,8 @@ impl CapabilityView<'_> {
                     (None, _) => "Retire the other values first".to_owned(),
                     (Some(_), None) => "Give each pool another version or machine type".to_owned(),
                     (Some(_), Some(_)) => format!(
-                        "Move `{word}` to the end of its `values` in a change of its own, which replaces the nodes"
+                        "Move `{word}` to the end of its `values` in a change of its own. Running nodes \
+                         keep `{word}` until something else replaces them"
                     ),
                 };
                 format!("{} would get {outcome} instead of the flavor {before}. {remedy}.", self.name(pools))
@@ -152,23 +147,33 @@ impl CapabilityView<'_> {
                 let remedy = if value.is_some() {
                     "Add a flavor for the hardware, or retire the machine types".to_owned()
                 } else {
-                    format!("Retire the values that it tells apart: `cpcap retire capability {}=VALUE{scope}`", quote_argument(capability))
+                    let retire = self.advise_retire("capability").word(&format!("{capability}=VALUE"));
+                    format!("First retire all but one of its values: {retire}")
                 };
-                format!("The answer for {} with {version} would change ({before} → {after}). {remedy}", self.name(machine_types))
+                format!("With {version}, the result for {} would change from {before} to: {after}. {remedy}", self.name(machine_types))
             }
             CapabilityNeed::UnknownPools => {
                 "Some machine types would get another image, and the input does not show every pool that runs them. \
-                 Pass all Shoots with `--live` or `--stored`."
+                 Pass all Shoots with `--live` or `--stored`. An export without Shoots confirms that there are none."
                     .to_owned()
             }
             CapabilityNeed::Project { name, is_stored: true, .. } => {
                 format!("NamespacedCloudProfile {name} names `{word}`, and has no manifest. Remove it there in the cluster.")
             }
-            CapabilityNeed::Project { name, .. } => format!(
-                "NamespacedCloudProfile {name} names `{word}`. Remove it there: `cpcap retire capability {} --profile-name {}`",
-                quote_argument(&spelling),
-                quote_argument(name)
-            ),
+            CapabilityNeed::Project { name, path, .. } => {
+                let retire = self.call.advise("retire").including(path.as_deref()).option("profile-name", name).word("capability").word(&spelling);
+                format!("NamespacedCloudProfile {name} names `{word}`. Remove it there: {retire}")
+            }
+        }
+    }
+
+    /// Starts a `retire` for the profile of this plan.
+    fn advise_retire(self, kind: &str) -> Advice {
+        let advice = self.call.advise("retire").word(kind);
+        match self.plan.profile.project_name() {
+            // Otherwise `retire` would edit the parent's entry of the same name.
+            Some(name) => advice.option("profile-name", &name),
+            None => advice,
         }
     }
 

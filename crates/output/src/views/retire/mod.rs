@@ -12,6 +12,7 @@ use cpcap_analysis::landscape::DecodedObject;
 use cpcap_analysis::landscape::fleet::describe_partial_fleet;
 use cpcap_analysis::messages::{self, capitalize, join_truncated, pluralize};
 use cpcap_analysis::uses::{self, EntryKey, EntryKind, required_fields};
+use cpcap_base::advice::Advice;
 use cpcap_base::codes;
 use cpcap_base::model::lifecycle::{Classification, CurrentClassification};
 use cpcap_base::model::path::FieldPath;
@@ -39,7 +40,7 @@ pub(crate) const SCHEMA_VERSION: u32 = 1;
 const MAX_NAMES: usize = 8;
 const MAX_UNREADABLE_FIELDS: usize = 3;
 /// The remedy for a missing upgrade path.
-const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
+const ADD_VERSION: &str = "add a version to upgrade to";
 
 /// The output of `cpcap retire --format json`. With `--all-profiles` or a version prefix, it is an
 /// array of these.
@@ -415,7 +416,8 @@ impl<'a> RetireReport<'a> {
         let mut lines = self.describe_unlisted_users(plan);
         if plan.errors > 0 && plan.remaining == 0 {
             let errors = pluralize(plan.errors, "error");
-            lines.push(format!("The profile already has {errors}; run `cpcap lint` for details."));
+            let lint = Advice::lint_source(plan.profile.source);
+            lines.push(format!("The profile already has {errors}; run {lint} for details."));
         }
         if let Some(namespaces) = describe_partial_fleet(plan.profile, plan.sources) {
             lines.push(format!(

@@ -344,7 +344,7 @@ impl TableNotation {
             LegendItem::Flavor => (yes, "gets the row's flavor, unless the cell names another one"),
             LegendItem::Differs => (
                 self.instead_of,
-                "the operator guide predicts a different selection; see `cpcap match`",
+                "the operator guide predicts a different selection; see `cpcap match -m TYPE`",
             ),
             LegendItem::Compatible if table.legacy => {
                 (yes, "compatible architecture (the profile has no machineCapabilities)")

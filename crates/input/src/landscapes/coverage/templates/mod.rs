@@ -27,7 +27,7 @@ use crate::landscapes::loading::loader::{ManifestLoader, Revision};
 pub(crate) use inputs::TemplateReferences;
 
 pub(crate) const TEMPLATE_HELP: &str =
-    "render both revisions with your own tool, and use `cpcap check --rendered`";
+    "render both revisions with your own tool, and use `cpcap check --rendered OLD NEW`";
 
 /// Reports the templates in `directory`, and the changed files that they appear to read.
 pub(crate) fn find_template_gaps(

@@ -4,7 +4,8 @@ use std::fmt;
 
 use crate::landscapes::files::syntax::SyntaxError;
 
-const USE_RENDERED: &str = "render the objects in your pipeline, and use `cpcap check --rendered`";
+const USE_RENDERED: &str =
+    "render the objects in your pipeline, and use `cpcap check --rendered OLD NEW`";
 
 /// Completes a sentence that starts with the Application or ApplicationSet.
 #[derive(Clone, Debug)]
@@ -58,9 +59,9 @@ impl Unknown {
             | Self::DuplicateName(_)
             | Self::Invalid(_) => "correct the mistake",
             Self::OtherRepository(_) => {
-                "in a fork or mirror, add the `repoURL` with `git remote add upstream URL`; otherwise use `cpcap check --rendered`"
+                "in a fork or mirror, add the `repoURL` with `git remote add upstream URL`; otherwise use `cpcap check --rendered OLD NEW`"
             }
-            Self::Template(_) => "correct the template, or use `cpcap check --rendered`",
+            Self::Template(_) => "correct the template, or use `cpcap check --rendered OLD NEW`",
             Self::Helm(_) => "make sure that `helm template` can run",
             Self::MissingRevision(_) => "fetch that revision",
             Self::SyncOption(_) | Self::Hook(_) => "remove it, and use `ServerSideApply=true`",

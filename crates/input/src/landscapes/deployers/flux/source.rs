@@ -316,7 +316,7 @@ impl<'c> FluxSource<'c> {
                         "includes `{to}` from the GitRepository `{}`, which was not read",
                         repository.name
                     ),
-                    help: "render the objects and use `cpcap check --rendered`".to_owned(),
+                    help: "render the objects and use `cpcap check --rendered OLD NEW`".to_owned(),
                     cause: json!([from, to, other.map(|spec| [&spec["url"], &spec["ref"]])]),
                     scope: GapScope::Unrendered(Vec::new()),
                 });

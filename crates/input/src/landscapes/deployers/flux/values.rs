@@ -296,7 +296,7 @@ fn describe_opaque_values(
             definition.describe()
         ),
         help: "encrypt a values file for a `secretGenerator`, or single values with `targetPath`, \
-               or render the decrypted files and use `cpcap check --rendered`"
+               or render the decrypted files and use `cpcap check --rendered OLD NEW`"
             .to_owned(),
         cause: json!(["valuesFrom", item]),
         scope: GapScope::Objects,
