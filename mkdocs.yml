@@ -55,6 +55,7 @@ nav:
   - flavors.md
   - check.md
   - repositories.md
+  - first-profile.md
   - versions.md
   - migration.md
   - hardware.md

@@ -6,6 +6,7 @@ Exits with 1 if ten times the input takes more than 13 times the CPU time, or a 
 """
 
 import argparse
+import copy
 import json
 import multiprocessing
 import random
@@ -42,11 +43,18 @@ WITH_JSON = {
     "maintain": "maintain --summary",
     "add kubernetes": "add kubernetes 1.35.1 --like 1.35.0",
     "add image": "add image gardenlinux 1900.0.0 --artifacts ../images.json",
+    "add image, new name": "add image other 1.0.0 --artifacts ../images.json",
+    "add image, one region": "add image gardenlinux 1900.0.0 --artifacts ../images.json ../partial.yaml --no-config"
+    " --with children.yaml --with shoots.yaml",
     "add machine-type": "add machine-type new* --machine-catalog ../catalog.csv",
     "retire capability": "retire capability machineHostType=metal",
     "retire kubernetes": "retire kubernetes 1.33.9",
     "retire one type": "retire machine-type old0.large",
     f"retire {RETIRED_TYPES} types": "retire machine-type old*",
+    "retire by selector": "retire machine-type old* -l architecture=arm64",
+    "retire in a project": "retire kubernetes 1.33.9 --profile-name garden-p0/extended --notice 2097-01-01",
+    "match by selector": "match -l architecture=arm64 -i gardenlinux",
+    "table by selector": "table -l architecture=arm64",
     "migrate": "migrate --diff ../legacy.yaml ../legacy-children.yaml",
 }
 COMMANDS = {
@@ -177,6 +185,17 @@ def write_release(path: Path) -> None:
     path.write_text(json.dumps(rows))
 
 
+def write_partial_profile(path: Path, spec: Manifest) -> None:
+    """Writes the profile with the version of the release, but without one of its regions."""
+    spec = copy.deepcopy(spec)
+    references = inputs.provider_version(inputs.IMAGES[0], 900, legacy=False, region_count=REGIONS)
+    for flavor in references["capabilityFlavors"]:
+        flavor["regions"].pop()
+    spec["providerConfig"]["machineImages"][0]["versions"].append(references)
+    spec["machineImages"][0]["versions"].append(inputs.image_version(900, legacy=False))
+    write_profile(path, spec)
+
+
 def write_catalog(path: Path) -> None:
     """Writes a family of machine types that the profile lacks."""
     rows = [f"new1.{cpus}xlarge,{cpus},0,{4 * cpus}Gi,amd64,virtual\n" for cpus in range(2, 34, 2)]
@@ -189,6 +208,7 @@ def write_landscape(repository: Path, size: Size, own_entries: str) -> None:
     spec = expiring_profile(size)
     write_profile(repository.parent / "legacy.yaml", expiring_profile(size, legacy=True))
     write_release(repository.parent / "images.json")
+    write_partial_profile(repository.parent / "partial.yaml", spec)
     write_catalog(repository.parent / "catalog.csv")
     write_fleet(repository.parent, spec, size, own_entries)
     for name in ("children.yaml", "shoots.yaml"):

@@ -13,6 +13,7 @@ mod hints;
 mod output_file;
 mod plugin;
 mod problems;
+mod selector;
 mod shoot_selection;
 mod shoots;
 mod terminal_guard;

@@ -275,11 +275,11 @@ pub(super) fn check_and_read(
     command: AnalysisCommand,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
-    read: impl FnOnce(&Landscape<'_>),
+    read: impl FnOnce(&Snapshot<'_>),
 ) -> bool {
     let exit = with_snapshot(command, loaded, Preview::default(), io, |snapshot, problems, _| {
         problems.report_invalid_references(snapshot);
-        read(snapshot.input);
+        read(snapshot);
         Ok(Exit::Success)
     });
     !matches!(exit, Ok(Exit::Success))

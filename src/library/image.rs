@@ -11,6 +11,7 @@ use cpcap_analysis::{Manifests, Snapshot, Uncertainty};
 use cpcap_base::config::ProviderRules;
 use cpcap_gardener::capability::SelectionOutcome;
 use cpcap_gardener::image_selection::ImageSelector;
+use cpcap_gardener::matching::CapabilitySelector;
 use cpcap_gardener::matching::{Query, ValueOrigins, regions_without_machine_type};
 use cpcap_gardener::provider::lookup::{MissingArtifact, NoArtifact};
 use cpcap_linter::lint::describe_uncertainty;
@@ -88,6 +89,7 @@ pub(super) fn select_image(
     let snapshot = manifests.snapshot(&set.sources, &ProviderRules::default());
     let options = MatchOptions {
         query: Query::default(),
+        selector: CapabilitySelector::default(),
         regions: &[query.region.to_owned()],
         requirements: None,
         bastion: false,

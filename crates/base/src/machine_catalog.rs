@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use schemars::JsonSchema;
+use serde::Serialize;
+
 use super::hardware_words::Feature;
 
 /// The catalogs of a run.
@@ -63,12 +66,37 @@ pub struct MachineFacts {
     pub millicpus: Vec<u64>,
     pub memory_mib: Vec<u64>,
     pub gpus: Vec<u64>,
-    /// OpenStack's `Disk` is not 0.
-    pub has_root_disk: Vec<bool>,
+    /// The GPUs in a user's own list, which settle what a cloud's list leaves open.
+    pub stated_gpus: Vec<u64>,
+    /// OpenStack's `Disk`.
+    pub root_disk_gib: Vec<u64>,
+    /// One value for each state that the regions and zones report.
+    pub availability: Vec<Availability>,
     /// Azure's `PremiumIO`.
     pub has_premium_storage: Vec<bool>,
     /// The supported values, by the name of a [`Feature`] or of a CSV column.
     pub features: BTreeMap<String, Vec<String>>,
+}
+
+/// Whether a machine type can be a Linux node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum Availability {
+    /// It can.
+    Available,
+    /// The cloud does not offer it to the account, or in the listed regions.
+    Restricted,
+    /// The cloud no longer starts it.
+    Obsolete,
+    /// It runs only macOS.
+    MacOnly,
+}
+
+impl Availability {
+    /// Reads Google Cloud's state of deprecation.
+    pub fn from_deprecation(state: &str) -> Self {
+        if matches!(state, "OBSOLETE" | "DELETED") { Self::Obsolete } else { Self::Available }
+    }
 }
 
 /// Says which feature a capability describes.
@@ -95,7 +123,9 @@ impl MachineFacts {
         unite(&mut self.millicpus, &other.millicpus);
         unite(&mut self.memory_mib, &other.memory_mib);
         unite(&mut self.gpus, &other.gpus);
-        unite(&mut self.has_root_disk, &other.has_root_disk);
+        unite(&mut self.stated_gpus, &other.stated_gpus);
+        unite(&mut self.root_disk_gib, &other.root_disk_gib);
+        unite(&mut self.availability, &other.availability);
         unite(&mut self.has_premium_storage, &other.has_premium_storage);
         for (name, values) in &other.features {
             unite(self.features.entry(name.clone()).or_default(), values);

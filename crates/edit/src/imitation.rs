@@ -3,9 +3,9 @@
 use cpcap_base::model::path::FieldPath;
 use cpcap_base::sort::StableSort as _;
 use cpcap_base::yaml::{NodeId, NodeKind};
-use serde_json::Value as Json;
+use serde_json::{Map, Value as Json};
 
-use super::fragment::{Fragment, FragmentEntry, FragmentItem};
+use super::fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
 use super::layout::SourceLayout;
 use super::object::ObjectEditor;
 use super::scalar::quote_like;
@@ -97,13 +97,40 @@ impl SourceLayout<'_> {
     }
 }
 
-/// Writes maps as blocks, and lists in brackets.
-pub fn build_plain(value: &Json) -> Fragment {
-    let Json::Object(map) = value else {
-        return Fragment::Flow(value.clone());
-    };
+/// The keys that Gardener's own manifests put first, in that order.
+const LEADING_KEYS: [&str; 11] = [
+    "apiVersion",
+    "kind",
+    "name",
+    "version",
+    "classification",
+    "updateStrategy",
+    "cpu",
+    "gpu",
+    "memory",
+    "usable",
+    "architecture",
+];
+
+pub(super) fn order_keys(map: &Map<String, Json>) -> Vec<(&String, &Json)> {
     let mut entries = Vec::from_iter(map);
-    entries.stable_sort_by_key(|(name, _)| *name != "name");
-    let build = |(name, value): (&String, &Json)| FragmentEntry::new(name, build_plain(value));
-    Fragment::Map(entries.into_iter().map(build).collect())
+    entries.stable_sort_by_key(|(name, _)| {
+        LEADING_KEYS.iter().position(|key| key == name).unwrap_or(LEADING_KEYS.len())
+    });
+    entries
+}
+
+/// Writes maps and lists of maps as blocks, and other lists in brackets.
+pub fn build_plain(value: &Json) -> Fragment {
+    match value {
+        Json::Object(map) => {
+            let build =
+                |(name, value): (&String, &Json)| FragmentEntry::new(name, build_plain(value));
+            Fragment::Map(order_keys(map).into_iter().map(build).collect())
+        }
+        Json::Array(items) if items.iter().any(Json::is_object) => {
+            block_list(items.iter().map(build_plain))
+        }
+        _ => Fragment::Flow(value.clone()),
+    }
 }

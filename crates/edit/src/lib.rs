@@ -11,6 +11,7 @@
 mod comments;
 mod copies;
 pub mod examples;
+mod extension;
 mod fields;
 mod fill;
 mod fragment;
@@ -33,6 +34,7 @@ pub mod verify;
 
 pub use comments::find_dropped_comments;
 pub use copies::ItemCopy;
+pub use extension::extend_object;
 pub use fields::{find_owner, remove_among, remove_enclosing_item, remove_field};
 pub use fill::fill;
 pub use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};

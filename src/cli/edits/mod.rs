@@ -2,6 +2,7 @@
 //! `--write`.
 
 mod checksums;
+mod draft;
 mod outcome;
 mod patch;
 mod preview;
@@ -20,6 +21,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use cpcap_analysis::landscape::InputFile;
 use cpcap_analysis::messages;
+use cpcap_analysis::uses::EntryKind;
 use cpcap_base::model::time::Time;
 use cpcap_base::progress::Step;
 use cpcap_base::source::{FileId, Source, Sources};
@@ -119,6 +121,8 @@ pub(super) struct PendingEdits {
     pub kept_comments: KeptComments,
     /// The source files of the landscape from which the edits promote an entry.
     pub models: Vec<String>,
+    /// Set while a first profile is written: the kinds of entry that it still lacks.
+    missing_entries: Option<Vec<EntryKind>>,
 }
 
 impl PendingEdits {
@@ -136,6 +140,7 @@ impl PendingEdits {
             is_blocked: false,
             kept_comments: KeptComments::default(),
             models: Vec::new(),
+            missing_entries: None,
         }
     }
 
@@ -151,6 +156,14 @@ impl PendingEdits {
             self.sources.replace(file, text);
         }
         self.descriptions.entry(file).or_default().extend(descriptions);
+    }
+
+    /// Records that a profile lacked some kinds of entry, and now has the `added` one.
+    pub(crate) fn mark_draft(&mut self, missing: &[EntryKind], added: EntryKind) {
+        if !missing.is_empty() {
+            self.missing_entries =
+                Some(missing.iter().copied().filter(|kind| *kind != added).collect());
+        }
     }
 
     pub(crate) fn warn(&mut self, message: String) {

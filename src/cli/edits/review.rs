@@ -2,6 +2,7 @@
 
 use cpcap_base::config::Settings;
 use cpcap_base::config::file::{ACCEPT, NAME};
+use cpcap_base::sanitize::escape_line;
 use cpcap_base::source::Sources;
 use cpcap_compare::impact::ImpactKind;
 use cpcap_gardener::flavor_map::comparison::EditTrust;
@@ -15,6 +16,7 @@ use cpcap_output::views::diff::ChangeReport;
 use cpcap_output::views::edit_review::{EditReview, ReviewDetail, WriteObstacle};
 use cpcap_output::{Document, TerminalOptions};
 
+use super::draft::list_next_steps;
 use super::{EditCommand, PendingEdits, ReportFormat, WarningLine, landscape_policy};
 
 /// The indentation of the lines below a message on stderr.
@@ -43,6 +45,15 @@ impl EditCommand {
                 Some(_) if self.force => {}
                 Some(_) => review = completed,
             }
+        }
+        if let Some(missing) = &edits.missing_entries
+            && obstacle.is_none()
+            && (!missing.is_empty() || review.fails)
+        {
+            for step in list_next_steps(missing, &review.missing_fields, &loaded.settings.call) {
+                edits.epilogue += &format!("cpcap: {}\n", escape_line(&step));
+            }
+            return Exit::Success;
         }
         let hints = &mut edits.hints;
         if let Some(obstacle) = obstacle
@@ -178,6 +189,7 @@ impl EditCommand {
             deny: settings::failing_severity(&flags, config),
             policy: landscape_policy(loaded),
             may_need_server_side: self.may_need_server_side,
+            is_draft: edits.missing_entries.is_some(),
             finds_mistakes: edits.migration.is_none(),
             trust: if edits.migration.is_some() {
                 EditTrust::Capabilities

@@ -118,6 +118,11 @@ fn completes_names_from_the_profile() {
     );
     assert_eq!(complete(&here, &["match", "-m", "me"], &[]), ["metal-medium"]);
     assert_eq!(complete(&here, &["table", "--image", ""], &[]), ["local"]);
+    assert_eq!(complete(&here, &["match", "-l", "architecture=ar"], &[]), ["architecture=arm64"]);
+    assert_eq!(
+        complete(&here, &["retire", "machine-type", "-l", "architecture,architecture!=am"], &[]),
+        ["architecture,architecture!=amd64"]
+    );
     assert_eq!(complete(&here, &["match", "--image", "local", "--version", ""], &[]), ["1.0.0"]);
     assert_eq!(
         complete(&here, &["table", "--machine-type", "general-medium,me"], &[]),

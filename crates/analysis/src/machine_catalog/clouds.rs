@@ -3,7 +3,7 @@
 use cpcap_base::hardware_words::{
     ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, PROCESSOR, STORAGE, TPM,
 };
-use cpcap_base::machine_catalog::{MachineCatalog, MachineFacts};
+use cpcap_base::machine_catalog::{Availability, MachineCatalog, MachineFacts};
 use cpcap_base::model::schema::extensions::{aws, azure, gcp, openstack};
 use cpcap_gardener::provider::machine_names::MachineName;
 use serde_json::Value;
@@ -11,11 +11,12 @@ use serde_json::Value;
 use super::{parse_flag, round_number};
 
 /// The keys of a record that are read, in lowercase.
-pub(super) const FIELDS: [&str; 20] = [
+pub(super) const FIELDS: [&str; 23] = [
     "accelerators",
     "architecture",
     "baremetal",
     "capabilities",
+    "deprecated",
     "disk",
     "ebsinfo",
     "gpuinfo",
@@ -29,13 +30,33 @@ pub(super) const FIELDS: [&str; 20] = [
     "processorinfo",
     "ram",
     "resourcetype",
+    "restrictions",
     "supportedbootmodes",
+    "supportedinregion",
     "vcpuinfo",
     "vcpus",
 ];
 
 /// Returns the provider, the name and the facts, if the record is a machine type.
 pub(super) fn read_record(record: &Value) -> Option<(&'static str, &str, MachineFacts)> {
+    let (provider, name, mut facts) = read_hardware(record)?;
+    if facts != MachineFacts::default() {
+        facts.availability.push(read_availability(record));
+    }
+    Some((provider, name, facts))
+}
+
+fn read_availability(record: &Value) -> Availability {
+    // A restriction of the type `Zone` leaves the other zones.
+    let is_restricted =
+        list_items(&record["restrictions"]).iter().any(|entry| entry["type"] == "Location");
+    if is_restricted || record["supportedinregion"] == false {
+        return Availability::Restricted;
+    }
+    Availability::from_deprecation(record["deprecated"]["state"].as_str().unwrap_or_default())
+}
+
+fn read_hardware(record: &Value) -> Option<(&'static str, &str, MachineFacts)> {
     if let Some(name) = record["instancetype"].as_str() {
         return Some((aws::NAME, name, read_instance_type(name, record)));
     }
@@ -46,7 +67,7 @@ pub(super) fn read_record(record: &Value) -> Option<(&'static str, &str, Machine
     }
     if has_any(["vcpus", "ram"]) {
         let mut facts = read_sizes(&record["vcpus"], &record["ram"]);
-        facts.has_root_disk.extend(record["disk"].as_u64().map(|size| size > 0));
+        facts.root_disk_gib.extend(record["disk"].as_u64());
         return Some((openstack::NAME, name, facts));
     }
     let is_machine = record["resourcetype"]

@@ -1,7 +1,7 @@
 //! Interprets the headings and the cells of a catalog in CSV.
 
 use cpcap_base::hardware_words::{ACCELERATION, FEATURES, PROCESSOR};
-use cpcap_base::machine_catalog::MachineFacts;
+use cpcap_base::machine_catalog::{Availability, MachineFacts};
 use cpcap_base::spreadsheet::numbers::Measurement;
 use cpcap_gardener::hardware::Size;
 use cpcap_gardener::provider::azure::ACCELERATED;
@@ -88,7 +88,7 @@ impl Column {
                 facts.set_feature(&ACCELERATION, known);
             }
             Self::Capability(name) => {
-                read_disk_fact(name, cell, facts);
+                read_other_fact(name, cell, facts);
                 let values = split_values(cell).into_iter().map(str::to_owned);
                 facts.features.entry(name.clone()).or_default().extend(values);
             }
@@ -105,9 +105,10 @@ fn split_values(cell: &str) -> Vec<&str> {
 }
 
 /// A profile may also define a capability with such a name, so any other value is no error.
-fn read_disk_fact(heading: &str, cell: &str, facts: &mut MachineFacts) {
+fn read_other_fact(heading: &str, cell: &str, facts: &mut MachineFacts) {
     match normalize_heading(heading).as_str() {
-        "disk" => facts.has_root_disk.extend(cell.parse::<u64>().ok().map(|size| size > 0)),
+        "disk" => facts.root_disk_gib.extend(cell.parse::<u64>().ok()),
+        "deprecated" => facts.availability.push(Availability::from_deprecation(cell)),
         "premiumio" => facts.has_premium_storage.extend(parse_flag(cell)),
         _ => {}
     }

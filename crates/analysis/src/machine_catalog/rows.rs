@@ -124,6 +124,9 @@ pub(super) fn read_rows(text: &str, collector: &mut Collector<'_>) -> io::Result
         let parsed = MachineName::parse(provider.unwrap_or(azure::NAME), name);
         let usable = facts.millicpus.iter().map(|cpus| limit_to_usable_cpus(parsed, *cpus));
         facts.millicpus = available.millicpus.into_iter().chain(usable).collect();
+        if provider.is_none() {
+            facts.stated_gpus.clone_from(&facts.gpus);
+        }
         if !facts.gpus.is_empty() && parsed.has_other_accelerators() {
             facts.gpus.push(0);
         }

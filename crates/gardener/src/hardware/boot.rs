@@ -260,7 +260,7 @@ impl Hardware<'_> {
         BootLimits {
             facts: rows.chain(others).filter(is_limit).collect(),
             lacks_premium_storage: listed.is_some_and(|facts| facts.has_premium_storage == [false]),
-            lacks_root_disk: listed.is_some_and(|facts| facts.has_root_disk == [false]),
+            lacks_root_disk: listed.is_some_and(|facts| facts.root_disk_gib == [0]),
             lacks_acceleration: self.listed_values(ACCELERATION.name).is_some_and(|values| {
                 values.iter().all(|value| ACCELERATION.normalize(value) == Some(BASIC))
             }),

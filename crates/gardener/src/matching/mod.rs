@@ -14,6 +14,7 @@ mod names;
 mod projects;
 mod query;
 mod regions;
+mod selector;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -54,6 +55,7 @@ pub use names::{NamePattern, VersionPattern};
 pub use projects::{ProjectEntries, Projects};
 pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
 pub use regions::regions_without_machine_type;
+pub use selector::{CapabilityRequirement, CapabilitySelector};
 
 /// A profile indexed for matching, with per-machine-type and per-version data precomputed.
 #[derive(Debug)]

@@ -19,7 +19,8 @@ pub struct Verb {
 }
 
 impl Verb {
-    pub(crate) const ALL: [Self; 3] = [
+    #[doc(hidden)]
+    pub const ALL: [Self; 3] = [
         Self { field: "kubernetes", name: "modify-spec-kubernetes" },
         Self { field: "machineImages", name: "modify-spec-machineimages" },
         Self { field: "providerConfig", name: "modify-spec-providerconfig" },

@@ -21,6 +21,14 @@ pub(crate) enum Scheme {
     Gcp,
 }
 
+/// The Arm series whose names lack the letter of the scheme.
+const UNMARKED_ARM_SERIES: [(Scheme, &str); 4] = [
+    (Scheme::Alicloud, "ecs.c6r"),
+    (Scheme::Alicloud, "ecs.g6r"),
+    (Scheme::Aws, "a1"),
+    (Scheme::Gcp, "a4x"),
+];
+
 /// A name, split into the part that its family shares and the part that gives its size.
 #[derive(Clone, Copy, Debug)]
 pub struct MachineName<'t> {
@@ -142,8 +150,11 @@ impl<'t> MachineName<'t> {
         Some(NamedProcessor { letter, name, architecture })
     }
 
-    /// The architecture of a GCP series without accelerators whose name has no letter for a processor.
+    /// The architecture of a series whose name has no letter for a processor, if it is known.
     pub(crate) fn default_architecture(self) -> Option<&'static str> {
+        if UNMARKED_ARM_SERIES.contains(&(self.scheme?, self.series)) {
+            return Some("arm64");
+        }
         let is_general =
             matches!(self.lineage()?.0, "c" | "e" | "f" | "h" | "m" | "n" | "t" | "x" | "z");
         (self.scheme == Some(Scheme::Gcp) && is_general && self.series.ends_with(is_digit))
@@ -206,6 +217,12 @@ impl<'t> MachineName<'t> {
     pub(crate) fn is_bare_metal(self) -> bool {
         let mut words = split_keywords(self.series).chain(split_keywords(self.size));
         words.any(|word| HOST_TYPE.read_keyword(word) == Some(METAL))
+            || self.scheme == Some(Scheme::Alicloud)
+                && ["ecs.ebm", "ecs.scc"].iter().any(|prefix| self.series.starts_with(prefix))
+    }
+
+    pub(crate) fn is_mac(self) -> bool {
+        self.scheme == Some(Scheme::Aws) && self.series.starts_with("mac")
     }
 
     pub(crate) fn is_gen2_only(self) -> bool {

@@ -173,6 +173,13 @@ impl LoadedInputs<'_> {
         self.catalog_audit.as_ref().map(|audit| &audit.recorder)
     }
 
+    /// Records what the catalogs say about a landscape.
+    pub fn record_catalog_use(&self, snapshot: &Snapshot<'_>) {
+        if let Some(recorder) = self.coverage_recorder() {
+            recorder.record(snapshot, &self.settings.choice, catalog_mismatch::RULE.name);
+        }
+    }
+
     /// Checks the catalogs of `--machine-catalog` against a landscape. `has_effect` is whether the
     /// output can show what they say.
     pub fn audit_catalogs(
@@ -181,10 +188,7 @@ impl LoadedInputs<'_> {
         has_effect: bool,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
-        let Some(recorder) = self.coverage_recorder() else {
-            return Ok(());
-        };
-        recorder.record(snapshot, &self.settings.choice, catalog_mismatch::RULE.name);
+        self.record_catalog_use(snapshot);
         if !has_effect && self.finish_audit().is_some() {
             io.complain(
                 "warning: --machine-catalog has no effect, because this output says only what \

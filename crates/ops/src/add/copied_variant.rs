@@ -147,6 +147,23 @@ fn name_location(field: &str, reference: &str) -> String {
     }
 }
 
+/// Without a version that shows where images are, keeps those in the first place that the manifests
+/// have in the profile's cloud: a gallery rather than the marketplace, and IDs rather than names.
+pub(super) fn retain_first_location(builds: &mut Vec<PublishedBuild>, profile: &CloudProfile<'_>) {
+    let is_in_china = profile.regions.iter().any(|region| region.name.starts_with("china"));
+    let references = builds.iter().flat_map(|build| &build.references);
+    let first = references
+        .filter(|reference| reference.is_in_china == is_in_china)
+        .min_by_key(|reference| reference.field != GALLERY_FIELD && reference.region.is_none())
+        .map(|reference| name_location(reference.field, &reference.value));
+    builds.retain_mut(|build| {
+        build
+            .references
+            .retain(|reference| Some(name_location(reference.field, &reference.value)) == first);
+        !build.references.is_empty()
+    });
+}
+
 /// Keeps the references that have a field and a gallery of the copied version. Fails if none is left.
 pub(super) fn retain_copied_locations(
     builds: &mut Vec<PublishedBuild>,

@@ -187,7 +187,7 @@ impl FlavorEdits {
     }
 }
 
-fn read_key(capabilities: &Json) -> FlavorKey {
+pub(super) fn read_key(capabilities: &Json) -> FlavorKey {
     let entries = capabilities.as_object().into_iter().flatten().map(|(name, values)| {
         let values = values.as_array().into_iter().flatten().filter_map(Json::as_str);
         (name.clone(), values.map(str::to_owned).collect())

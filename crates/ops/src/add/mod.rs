@@ -1,4 +1,4 @@
-//! Adds a version to a profile by copying an existing one, or promotes one, and reports the impact.
+//! Adds, completes or promotes a version, and reports the impact.
 
 mod artifact_cells;
 mod artifact_matching;
@@ -14,6 +14,7 @@ mod deprecation;
 mod flavor_edits;
 mod flavor_keys;
 mod flavors;
+mod from_list;
 mod inherited;
 mod losses;
 pub mod machine_types;
@@ -76,6 +77,8 @@ pub struct AddRequest<'r> {
     pub classification: Option<Classification>,
     /// The profile's name. Required if several list the copied version.
     pub profile: Option<&'r str>,
+    /// Whether a new image may have a name that looks like a typo of another.
+    pub allows_similar_name: bool,
 }
 
 impl<'r> AddRequest<'r> {
@@ -152,6 +155,10 @@ pub struct AddOptions<'a> {
 pub enum VersionAction {
     #[default]
     Add,
+    /// Writes the first version of a list, without a template.
+    Create,
+    /// Adds image references to a listed version.
+    Fill,
     /// Makes a preview version `supported`. It keeps its `expiration`.
     Promote { expiration: Option<Time> },
     /// The version is already supported, so only its predecessors change.
@@ -280,6 +287,10 @@ pub fn add_version<T>(
                 .is_some_and(|version| version.classification_at(now) == Classification::Preview)
     };
     let (item, like) = select_template(&snapshot, inputs, request, &is_promotable)?;
+    let own = NewVersion { item, template: item, request, options, settings };
+    if like.is_empty() {
+        return from_list::write_first(own, &snapshot)?.report(own, inputs, &files, report);
+    }
     let Some(version) = find_listed(item, entry) else {
         let request = AddRequest { like, ..request };
         let template = find_template_profile(item, request, &snapshot)?;
@@ -294,6 +305,9 @@ pub fn add_version<T>(
         let copy = NewVersion { item, template, request, options, settings };
         return copy_version(copy, inputs, &files, &snapshot, report);
     };
+    if let Some(filled) = from_list::fill_listed(own, &snapshot)? {
+        return filled.report(own, inputs, &files, report);
+    }
     if !options.promotes {
         return Err(AddError::Edit(EditError::AlreadyListed {
             profile: messages::describe_object(item),
@@ -308,13 +322,13 @@ pub fn add_version<T>(
     Ok(promotion.run(inputs, &files, report)?)
 }
 
-/// A request to add a version that a profile does not list.
+/// A request to write a version.
 #[derive(Clone, Copy)]
 struct NewVersion<'a, 'r> {
     item: &'a DecodedObject<'a>,
     /// The profile that defines the copied version: `item`, or its parent.
     template: &'a DecodedObject<'a>,
-    /// Its `like` is not empty.
+    /// Its `like` is set if a version is copied.
     request: AddRequest<'r>,
     options: AddOptions<'r>,
     settings: &'r Settings,

@@ -68,7 +68,7 @@ impl<'a> ArtifactRequest<'a> {
     }
 
     /// The rows that name a profile take the place of the manifests.
-    fn select_builds(self, rows: &[&ArtifactRow]) -> Vec<PublishedBuild> {
+    pub(super) fn select_builds(self, rows: &[&ArtifactRow]) -> Vec<PublishedBuild> {
         if rows.iter().any(|row| row.get("profile").is_some()) {
             return Vec::new();
         }

@@ -90,6 +90,8 @@ pub(super) struct PublishedBuild {
 pub(super) struct PublishedReference {
     pub line: u32,
     pub region: Option<String>,
+    /// Whether the gallery is in Azure's separate cloud for China.
+    pub is_in_china: bool,
     pub field: &'static str,
     pub value: String,
 }
@@ -167,6 +169,7 @@ impl ManifestReader<'_> {
                 PublishedReference {
                     line: self.find_line(entry),
                     region: region.map(str::to_owned),
+                    is_in_china: self.read_text(entry, "azure_cloud") == Some("china"),
                     field,
                     value: value.to_owned(),
                 },

@@ -9,6 +9,7 @@ use cpcap_analysis::uses::{EntryKey, EntryKind, entry_title, may_list, sibling_v
 use cpcap_analysis::{Snapshot, messages};
 use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use cpcap_base::model::lifecycle::Classification;
+use cpcap_base::model::spelling::near_miss;
 use cpcap_base::model::time::Time;
 use cpcap_base::model::version::Version;
 use cpcap_gardener::merge::replaces_parent_version;
@@ -18,7 +19,7 @@ use cpcap_linter::lint::describe_uncertainty;
 use super::{AddRequest, EditInputs};
 use crate::editing::{EditError, find_version, require_editable, require_unpaused};
 
-/// Returns the profile and the version to copy. A CloudProfile takes precedence over the
+/// Returns the profile and the version to copy, which is empty if there is none yet. A CloudProfile takes precedence over the
 /// NamespacedCloudProfiles that override its versions, unless only one of those has the preview
 /// that `is_promotable` looks for.
 pub(super) fn select_template<'a>(
@@ -92,8 +93,11 @@ pub(super) fn select_template<'a>(
                 .flat_map(|spec| sibling_versions(spec, template))
                 .map(|known| *known.version)
                 .collect();
+            if request.like.is_empty() && known.is_empty() {
+                return Ok((select_first_profile(&profiles, request, snapshot)?, ""));
+            }
             let hint = match request.like {
-                "" if !known.is_empty() => "; use --like to select the version to copy".to_owned(),
+                "" => "; use --like to select the version to copy".to_owned(),
                 name => messages::suggest_alternatives(name, "versions", &known),
             };
             Err(EditError::Unlisted { kind, entry, hint })
@@ -105,6 +109,42 @@ pub(super) fn select_template<'a>(
             Err(EditError::Unresolved { reason })
         }
     }
+}
+
+/// Returns the profile that gets the first version of a list.
+fn select_first_profile<'a>(
+    profiles: &[&'a DecodedObject<'a>],
+    request: AddRequest<'_>,
+    snapshot: &Snapshot<'a>,
+) -> Result<&'a DecodedObject<'a>, EditError> {
+    let entry = request.entry;
+    let is_parent = |item: &&DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
+    let mut profiles = profiles.to_vec();
+    if profiles.iter().any(is_parent) || entry.what == EntryKind::KubernetesVersion {
+        profiles.retain(is_parent);
+    }
+    let effective = profiles.iter().filter_map(|item| snapshot.profile_for(item).ok());
+    let images = effective.flat_map(|effective| effective.profile.machine_images.iter());
+    let names: BTreeSet<&str> = images.map(|image| *image.name).collect();
+    let similar = near_miss(entry.image, names.iter().copied())
+        .filter(|_| !request.allows_similar_name && !names.contains(entry.image));
+    let reason = match (&profiles[..], similar) {
+        (_, Some(name)) if entry.what == EntryKind::ImageVersion => {
+            format!(
+                "unknown image {}; did you mean `{name}`? To add a new image, use --write --force",
+                messages::quoted(entry.image)
+            )
+        }
+        ([item], _) => return Ok(item),
+        ([], _) => "a NamespacedCloudProfile cannot add a Kubernetes version; add it to the parent"
+            .to_owned(),
+        _ => format!(
+            "none of the {} profiles has a version to copy for {}; select one with --profile",
+            profiles.len(),
+            entry_title(entry)
+        ),
+    };
+    Err(EditError::Unresolved { reason })
 }
 
 /// Returns the image version to copy from the parent of a NamespacedCloudProfile.

@@ -1,5 +1,6 @@
 //! Locates the entries of a profile.
 
+use cpcap_analysis::landscape::{DecodedObject, ObjectSpec};
 use cpcap_analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use cpcap_base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use cpcap_base::model::path::FieldPath;
@@ -55,4 +56,16 @@ pub(crate) fn find_version<'p, 't>(
     entry: EntryKey<'_>,
 ) -> Option<&'p ExpirableVersion<'t>> {
     sibling_versions(spec, entry).find(|version| *version.version == entry.name)
+}
+
+/// Lists the kinds of entry that a CloudProfile needs, but does not have yet.
+pub fn list_missing_entries(item: &DecodedObject<'_>) -> Vec<EntryKind> {
+    let ObjectSpec::CloudProfile(spec) = &item.body else { return Vec::new() };
+    let lacks_images = spec.machine_images.iter().all(|image| image.versions.is_empty());
+    let lists = [
+        (EntryKind::KubernetesVersion, spec.kubernetes_versions.is_empty()),
+        (EntryKind::MachineType, spec.machine_types.is_empty()),
+        (EntryKind::ImageVersion, lacks_images && item.source.embedding.is_none()),
+    ];
+    lists.into_iter().filter(|(_, is_missing)| *is_missing).map(|(kind, _)| kind).collect()
 }

@@ -5,17 +5,19 @@ mod families;
 mod review;
 mod selection;
 mod targets;
+mod values;
 
 use std::collections::BTreeMap;
 
+pub use entries::list_missing_entries;
 pub(super) use entries::{find_version, locate_entry};
 pub use families::ProfileFamilies;
 pub(crate) use review::find_broken_maintenance;
 pub use review::{EditObstacle, ReviewRequest, ReviewStorage, find_rejections};
 pub use selection::{EditError, EditInputs, EditTarget, list_edit_targets};
 pub(super) use selection::{require_editable, require_unpaused};
-pub(crate) use targets::EditedProfile;
-pub use targets::ProfileChoice;
+pub use targets::{EditedProfile, ProfileChoice};
+pub(crate) use values::{enter_image, enter_list, enter_map, find_or_append, list_versions_mut};
 
 use cpcap_analysis::landscape::forms::ShootForm;
 use cpcap_analysis::landscape::{InputFile, ParsedFile, parse_files};

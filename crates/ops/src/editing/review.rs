@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use cpcap_analysis::landscape::InputFile;
+use cpcap_analysis::landscape::{InputFile, parse_files};
 use cpcap_base::config::Settings;
 use cpcap_base::config::risk::RiskKind;
-use cpcap_base::finding::{Finding, Severity};
+use cpcap_base::finding::{ErrorType, Finding, Severity};
 use cpcap_base::model::object::qualified_name;
 use cpcap_base::revisions::Revisions;
 use cpcap_base::source::Sources;
@@ -30,6 +30,8 @@ pub struct ReviewRequest<'a> {
     pub policy: LandscapePolicy<'a>,
     /// Whether the edit may outgrow client-side apply. Server-side apply still accepts it.
     pub may_need_server_side: bool,
+    /// Whether a first profile is being written, so that what it lacks is no obstacle.
+    pub is_draft: bool,
     /// Whether to add the warnings that only the base reveals. A migration lists its pairs itself.
     pub finds_mistakes: bool,
     pub trust: EditTrust,
@@ -103,7 +105,13 @@ impl EditedFiles {
             ItemContent::Finding(error) => error.severity == Severity::Error && is_obstacle(error),
             _ => true,
         });
-        let obstacle = if find_rejections(&assessment).any(is_obstacle) {
+        let obstacle = if request.is_draft {
+            let errors = self.new_errors(&parse_files(sources, &inputs), settings);
+            let is_wrong = |error: &Finding| {
+                error.error_type != Some(ErrorType::Required) && is_obstacle(error)
+            };
+            errors.iter().any(is_wrong).then_some(EditObstacle::NewError)
+        } else if find_rejections(&assessment).any(is_obstacle) {
             Some(EditObstacle::Rejected)
         } else if causes_errors {
             Some(EditObstacle::NewError)

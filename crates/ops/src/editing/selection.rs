@@ -1,6 +1,6 @@
 //! Selects the profiles to edit.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::fmt;
 
 use cpcap_analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec};
@@ -11,7 +11,8 @@ use cpcap_base::model::time::Time;
 use cpcap_base::model::version::Version;
 use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::{FileId, Sources};
-use cpcap_gardener::matching::NamePattern;
+use cpcap_gardener::capability::Vocabulary;
+use cpcap_gardener::matching::{CapabilitySelector, NamePattern};
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]
@@ -178,6 +179,23 @@ pub struct EditTarget {
 }
 
 impl EditTarget {
+    /// Keeps only the machine types that a selector selects.
+    pub fn narrow(&mut self, selector: &CapabilitySelector, snapshot: &Snapshot<'_>) {
+        let mut items = snapshot.input.items.iter();
+        let item = items.find(|item| {
+            item.file == self.file && item.body.profile().is_some() && item.is_called(&self.name)
+        });
+        let Some(effective) = item.and_then(|item| snapshot.profile_for(item).ok()) else {
+            return self.entries.clear();
+        };
+        let profile = &effective.profile;
+        let vocabulary = Vocabulary::new(&profile.machine_capabilities);
+        let selected =
+            profile.machine_types.iter().filter(|entry| selector.selects(entry, &vocabulary));
+        let names: HashSet<&str> = selected.map(|entry| *entry.name).collect();
+        self.entries.retain(|name| names.contains(name.as_str()));
+    }
+
     /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of,
     /// or the machine types that it matches as a glob.
     pub fn matching_entries(&self, entry: EntryKey<'_>) -> Vec<&str> {

@@ -21,7 +21,9 @@ use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
 use cpcap_base::model::cloudprofile::CloudProfile;
 use cpcap_base::model::time::Time;
 use cpcap_gardener::capability::WorkerRequirements;
-use cpcap_gardener::matching::{Matcher, Query, ResolvedQuery};
+use cpcap_gardener::matching::{
+    CapabilitySelector, Matcher, QueriedKind, Query, ResolvedQuery, UnmatchedName,
+};
 use cpcap_gardener::provider::lookup::Catalog;
 
 pub use bastion::ResolvedBastion;
@@ -36,6 +38,8 @@ pub use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};
 /// What to match.
 pub struct MatchOptions<'o> {
     pub query: Query,
+    /// Narrows the machine types of `query`.
+    pub selector: CapabilitySelector,
     /// Empty for all regions.
     pub regions: &'o [String],
     /// `None` unless the preview of worker capabilities is enabled.
@@ -43,6 +47,28 @@ pub struct MatchOptions<'o> {
     /// Whether to select the machine of a bastion instead of answering `query`.
     pub bastion: bool,
     pub split: HardwareSplit,
+}
+
+impl MatchOptions<'_> {
+    /// Resolves the patterns and the selector against a profile.
+    pub fn look_up(&self, matcher: &Matcher<'_, '_>) -> ResolvedQuery {
+        let mut entries = self.query.look_up(matcher);
+        if self.selector.is_empty() || entries.machines.is_empty() {
+            return entries;
+        }
+        entries.machines.retain(|index| {
+            self.selector.selects(matcher.machines()[*index].machine_type, matcher.vocabulary())
+        });
+        if entries.machines.is_empty() {
+            entries.missing.insert(self.name_selector());
+        }
+        entries
+    }
+
+    /// Stands for the selector among the patterns without a match.
+    fn name_selector(&self) -> UnmatchedName {
+        UnmatchedName { what: QueriedKind::MachineType, text: self.selector.to_string() }
+    }
 }
 
 /// The requested entries of one profile, with their compatibility and provider images.
@@ -64,11 +90,8 @@ impl<'p, 't> ProfileMatch<'p, 't> {
         snapshot: &Snapshot<'t>,
     ) -> Self {
         let matcher = Matcher::new(&profile.profile).with_requirements(options.requirements);
-        let entries = if options.bastion {
-            ResolvedQuery::default()
-        } else {
-            options.query.look_up(&matcher)
-        };
+        let entries =
+            if options.bastion { ResolvedQuery::default() } else { options.look_up(&matcher) };
         let catalog = profile.catalog().map(|catalog| match options.requirements {
             _ if options.bastion => catalog.for_bastion(),
             Some(requirements) => catalog.for_worker(requirements),

@@ -54,7 +54,13 @@ pub fn require_known_names(
     let candidates = lookups.first().into_iter().flat_map(|lookup| lookup.missing.keys());
     let unknown: Vec<_> = candidates
         .filter(|name| lookups.iter().all(|lookup| lookup.missing.contains_key(name)))
-        .map(|name| describe_unknown_name(name, lookups))
+        .map(|name| {
+            if !options.selector.is_empty() && *name == options.name_selector() {
+                format!("no machine type matches --selector '{}'", options.selector)
+            } else {
+                describe_unknown_name(name, lookups)
+            }
+        })
         .collect();
     if !unknown.is_empty() {
         return Err(MatchError::UnknownNames(unknown));

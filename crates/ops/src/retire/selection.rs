@@ -9,7 +9,6 @@ use cpcap_analysis::uses::{
     EntryKey, EntryKind, EntryPresence, ProfileUses, entry_title, may_list,
 };
 use cpcap_base::model::cloudprofile::CloudProfile;
-use cpcap_base::model::time::Time;
 
 use super::{EditInputs, RetireRequest, cloud_profile_spec};
 use crate::editing::{EditError, require_editable, require_unpaused};
@@ -44,7 +43,7 @@ pub(super) fn require_retirable<'a>(
 /// The profile that lists an entry. A CloudProfile comes first, because its plan covers its children.
 pub(super) fn select_profile<'u, 'a>(
     profiles: &'u [ProfileUses<'a>],
-    RetireRequest { entry, profile, notice, .. }: RetireRequest<'_>,
+    RetireRequest { entry, profile, .. }: RetireRequest<'_>,
     inputs: EditInputs<'_>,
 ) -> Result<&'u ProfileUses<'a>, EditError> {
     let candidates = || {
@@ -84,8 +83,7 @@ pub(super) fn select_profile<'u, 'a>(
                 profiles.iter().filter(|candidate| candidate.listed(entry).is_some()).collect();
             for candidate in candidates() {
                 if let Some(parent) = others.iter().find(|other| is_parent_of(other, candidate)) {
-                    let reason =
-                        describe_inherited_entry(entry, notice, candidate.item, parent.item);
+                    let reason = describe_inherited_entry(entry, candidate.item, parent.item);
                     return Err(EditError::Unresolved { reason });
                 }
             }
@@ -116,7 +114,6 @@ fn is_parent_of(parent: &ProfileUses<'_>, profile: &ProfileUses<'_>) -> bool {
 /// Says how to retire, or to extend, an entry that a project only inherits.
 fn describe_inherited_entry(
     entry: EntryKey<'_>,
-    notice: Time,
     child: &DecodedObject<'_>,
     parent: &DecodedObject<'_>,
 ) -> String {
@@ -126,17 +123,10 @@ fn describe_inherited_entry(
         entry_title(entry),
         messages::describe_object(parent)
     );
-    let list = match entry.what {
-        EntryKind::KubernetesVersion => "`spec.kubernetes.versions`",
-        EntryKind::ImageVersion => "the image's `versions` in `spec.machineImages`",
-        _ => return reason,
-    };
-    format!(
-        "{reason}. To extend it only for this project, add `{{version: \"{}\", expirationDate: \"{notice}\"}}` \
-         to {list} of {}",
-        entry.name,
-        child.source.name()
-    )
+    if entry.what == EntryKind::MachineType {
+        return reason;
+    }
+    format!("{reason}. To give only this project another expiration date, add --notice DATE")
 }
 
 /// Names the profiles that list an entry, and says why they are not edited.

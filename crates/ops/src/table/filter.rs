@@ -10,7 +10,8 @@ use cpcap_base::model::spelling::near;
 use cpcap_base::model::time::Time;
 use cpcap_gardener::capability::ARCHITECTURE;
 use cpcap_gardener::matching::{
-    IndexedImageVersion, IndexedMachineType, Matcher, NamePattern, VersionPattern,
+    CapabilitySelector, IndexedImageVersion, IndexedMachineType, Matcher, NamePattern,
+    VersionPattern,
 };
 
 use crate::table::TableKind;
@@ -24,6 +25,7 @@ const MAX_CANDIDATES: usize = 2000;
 #[derive(Clone, Debug, Default)]
 pub struct TableFilters {
     pub machine_types: Vec<NamePattern>,
+    pub selector: CapabilitySelector,
     pub images: Vec<NamePattern>,
     /// Image versions or version prefixes.
     pub versions: Vec<VersionPattern>,
@@ -74,15 +76,23 @@ impl TableFilters {
                 "availability does not depend on images",
             ),
             TableKind::VolumeTypes => (
-                &["--machine-type", "--architecture", "--image", "--version", "--classification"],
+                &[
+                    "--machine-type",
+                    "--selector",
+                    "--architecture",
+                    "--image",
+                    "--version",
+                    "--classification",
+                ],
                 "the table shows volume types",
             ),
             TableKind::Regions => {
-                (&["--machine-type", "--usable"], "the table shows image versions")
+                (&["--machine-type", "--selector", "--usable"], "the table shows image versions")
             }
         };
         let set = [
             ("--machine-type", !self.machine_types.is_empty()),
+            ("--selector", !self.selector.is_empty()),
             ("--architecture", self.architecture.is_some()),
             ("--image", !self.images.is_empty()),
             ("--version", !self.versions.is_empty()),
@@ -101,6 +111,7 @@ impl TableFilters {
     ) -> Result<Vec<&'m IndexedMachineType<'a, 't>>, EmptyTable> {
         let passes = |machine: &&IndexedMachineType<'a, 't>| {
             matches_any(&self.machine_types, *machine.machine_type.name)
+                && self.selector.selects(machine.machine_type, matcher.vocabulary())
                 && self
                     .architecture
                     .as_deref()
@@ -115,6 +126,9 @@ impl TableFilters {
         let mut flags = Vec::new();
         if !matcher.machines().is_empty() {
             flags.extend(format_flags("--machine-type", &self.machine_types));
+            if !self.selector.is_empty() {
+                flags.push(format!("--selector '{}'", self.selector));
+            }
             flags.extend(self.architecture_flag());
             flags.extend(self.usable.then(|| "--usable".to_owned()));
         }

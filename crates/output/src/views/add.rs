@@ -42,7 +42,7 @@ pub struct AddReport<'a> {
     pub image: &'a str,
     /// The new or promoted version.
     pub name: &'a str,
-    /// The copied version. Equals `name` if the version was already listed.
+    /// The copied version. Equals `name` if none was copied.
     pub like: &'a str,
     /// The profile.
     pub profile: EditedObjectJson<'a>,
@@ -202,6 +202,10 @@ impl<'a> AddReport<'a> {
                 "added {entry} to {profile} ({}, copied from {})",
                 self.classification, self.like
             ),
+            VersionAction::Create => {
+                format!("added {entry} to {profile} ({})", self.classification)
+            }
+            VersionAction::Fill => format!("completed {entry} in {profile}"),
             VersionAction::Promote { expiration } => {
                 format!("promoted {entry} in {profile} {}", describe_promotion(expiration))
             }
@@ -224,10 +228,10 @@ impl<'a> AddReport<'a> {
             }
             FlavorChange::Dropped(flavor) => format!("left out the flavor {flavor}"),
         }));
-        lines.extend(
-            describe_region_changes(related)
-                .map(|change| format!("compared with {}, it {change}", self.like)),
-        );
+        lines.extend(describe_region_changes(related).map(|change| match related.action {
+            VersionAction::Add => format!("compared with {}, it {change}", self.like),
+            _ => format!("it {change}"),
+        }));
         lines.extend(describe_deprecations(related).map(|version| format!("deprecated {version}")));
         lines
     }
@@ -266,6 +270,8 @@ impl<'a> AddReport<'a> {
         let profile = describe_unquoted(addition.profile);
         let predicate = match related.action {
             VersionAction::Add => format!("would be added to {profile}, copied from {}", self.like),
+            VersionAction::Create => format!("would be added to {profile}"),
+            VersionAction::Fill => format!("would be completed in {profile}"),
             VersionAction::Promote { .. } => format!("would become supported in {profile}"),
             VersionAction::Keep => format!("stays supported in {profile}"),
         };
@@ -289,7 +295,7 @@ impl<'a> AddReport<'a> {
             out.blank();
             let references = pluralize(self.artifacts.len(), "image reference");
             let reported =
-                if addition.are_reported { " (`cpcap lint` reports blanks as errors)" } else { "" };
+                if addition.are_reported { " (blanks are errors in `lint`)" } else { "" };
             out.wrapped(
                 0,
                 format!("Fill in {references} in `providerConfig`, or use --artifacts{reported}:"),
@@ -324,7 +330,8 @@ impl<'a> AddReport<'a> {
 
     fn describe_summary(&self, kind: EntryKind, related: &RelatedChanges) -> String {
         let (mut text, also) = match related.action {
-            VersionAction::Add => (self.describe_copy(), "also "),
+            VersionAction::Add | VersionAction::Create => (self.describe_copy(), "also "),
+            VersionAction::Fill => ("The version keeps the images that it has.".to_owned(), ""),
             VersionAction::Promote { expiration } => {
                 let promotion = describe_promotion(expiration);
                 (format!("The version is promoted {promotion}."), "also ")
@@ -340,7 +347,8 @@ impl<'a> AddReport<'a> {
                 .source_landscape
                 .as_ref()
                 .map_or_else(|| "--artifacts".to_owned(), |name| format!("landscape `{name}`"));
-            text.push_str(&format!(" It has {references} from {source}."));
+            let verb = if related.action == VersionAction::Fill { "gains" } else { "has" };
+            text.push_str(&format!(" It {verb} {references} from {source}."));
             text.extend(describe_region_changes(related).map(|change| format!(" It {change}.")));
             for change in &related.flavor_changes {
                 text.push_str(&match change {

@@ -1,10 +1,12 @@
 //! Renders what `cpcap check` will report for an edit.
 
+use cpcap_base::finding::ErrorType;
 use cpcap_base::limit::Limit;
 use cpcap_base::source::Sources;
 use cpcap_compare::impact::ReleaseEffect;
 use cpcap_compare::verdict::{Assessment, Category, Failures, ItemContent};
 use cpcap_gardener::flavor_map::losses::Loss;
+use cpcap_ops::editing::find_rejections;
 use cpcap_ops::migrate::exceeds_apply_limit;
 
 use crate::Document;
@@ -63,6 +65,8 @@ pub struct EditReview {
     pub status: ReportStatus,
     /// The YAML list items that accept the failing risks. Empty if there are errors to fix first.
     pub accept_entries: Vec<String>,
+    /// The required fields that the edited objects lack.
+    pub missing_fields: Vec<String>,
     report: ChangeReport,
 }
 
@@ -121,6 +125,10 @@ impl EditReview {
                     .collect(),
                 _ => Vec::new(),
             },
+            missing_fields: find_rejections(assessment)
+                .filter(|error| error.error_type == Some(ErrorType::Required))
+                .map(|error| error.field.to_string())
+                .collect(),
             report,
         }
     }

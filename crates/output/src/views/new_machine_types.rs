@@ -2,6 +2,7 @@
 
 use cpcap_analysis::messages::{join_truncated, pluralize, quoted_list};
 use cpcap_base::grouping::group_by_key;
+use cpcap_base::machine_catalog::Availability;
 use cpcap_gardener::capability::ARCHITECTURE;
 use cpcap_gardener::node_setup::ACCELERATED_NETWORKING;
 use cpcap_ops::add::machine_types::{MachineTypeAddition, NewMachineType};
@@ -13,6 +14,8 @@ use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// A sentence names about this many machine types.
 const NAMED_TYPES: usize = 6;
+/// With more machine types than this, a row stands for all with the same hardware.
+const MAX_ROWS: usize = 12;
 
 /// The output of `cpcap add machine-type --format json`.
 #[derive(Serialize, JsonSchema)]
@@ -30,7 +33,7 @@ impl<'a> NewMachineTypesReport<'a> {
     }
 }
 
-pub fn build_document(addition: &MachineTypeAddition) -> Document {
+pub fn build_document(addition: &MachineTypeAddition, expand: bool) -> Document {
     let mut out = Document::default();
     let MachineTypeAddition { profile, added, .. } = addition;
     let file = &profile.file;
@@ -42,17 +45,8 @@ pub fn build_document(addition: &MachineTypeAddition) -> Document {
             "{} would be added to {profile} ({file})",
             pluralize(added.len(), "machine type")
         ));
-        let mut table =
-            DocumentTable::new(["Name", "CPU", "GPU", "Memory", "Hardware"], ColumnWidths::Within);
-        for new in added {
-            table.row([
-                new.name.clone(),
-                new.cpu.clone(),
-                new.gpu.clone(),
-                new.memory.clone(),
-                describe_hardware(new),
-            ]);
-        }
+        let table =
+            if expand || added.len() <= MAX_ROWS { list_types(added) } else { group_types(added) };
         out.push(DocumentBlock::Table(table));
         out.blank();
     }
@@ -62,13 +56,85 @@ pub fn build_document(addition: &MachineTypeAddition) -> Document {
     out
 }
 
+fn list_types(added: &[NewMachineType]) -> DocumentTable {
+    let mut table =
+        DocumentTable::new(["Name", "CPU", "GPU", "Memory", "Hardware"], ColumnWidths::Within);
+    for new in added {
+        table.row([
+            new.name.clone(),
+            new.cpu.clone(),
+            new.gpu.clone(),
+            new.memory.clone(),
+            describe_hardware(new),
+        ]);
+    }
+    table
+}
+
+fn group_types(added: &[NewMachineType]) -> DocumentTable {
+    let mut table =
+        DocumentTable::new(["Names (--expand shows all)", "Hardware"], ColumnWidths::Within);
+    for (hardware, names) in
+        group_by_key(added.iter().map(|new| (describe_hardware(new), &new.name)))
+    {
+        table.row([join_truncated(names, 1, 1), hardware]);
+    }
+    table
+}
+
+fn describe_availability(availability: Availability) -> &'static str {
+    match availability {
+        Availability::Available => "available",
+        Availability::Restricted => "restricted, or not offered in the listed regions",
+        Availability::Obsolete => "obsolete",
+        Availability::MacOnly => "only for macOS",
+    }
+}
+
+/// Says what is not known to be right, and which types cannot be nodes.
+fn list_doubts(addition: &MachineTypeAddition) -> Vec<String> {
+    let mut lines = Vec::new();
+    let added = || addition.added.iter();
+    for (availability, names) in group_by_key(added().map(|new| (new.availability, &new.name))) {
+        let mark = match availability {
+            Availability::Available => continue,
+            Availability::Restricted => '!',
+            Availability::Obsolete | Availability::MacOnly => '✗',
+        };
+        lines.push(format!(
+            "{mark} {} is {}.",
+            name_types(&names),
+            describe_availability(availability)
+        ));
+    }
+    for (copied, names) in group_by_key(added().map(|new| (&new.copied, &new.name))) {
+        if !copied.is_empty() {
+            let fields = quoted_list(copied.iter().map(String::as_str));
+            lines.push(format!(
+                "Copied with --like, and not verified: {fields} of {}.",
+                name_types(&names)
+            ));
+        }
+    }
+    for (reason, names) in
+        group_by_key(addition.skipped.iter().map(|(name, reason)| (*reason, name)))
+    {
+        lines.push(format!(
+            "Skipped as {}: {}.",
+            describe_availability(reason),
+            name_types(&names)
+        ));
+    }
+    lines
+}
+
 /// Says what the new types get, and what is left to do.
 pub fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
     let mut lines = Vec::new();
     for (images, names) in group_by_key(addition.added.iter().map(|new| (&new.images, &new.name))) {
         let subject =
             format!("{} {}", name_types(&names), if names.len() == 1 { "gets" } else { "get" });
-        if images.is_empty() {
+        if images.is_empty() && addition.has_images() {
             lines.push(format!("✗ {subject} no image. Add a flavor for the hardware first."));
         }
         for image in images {
@@ -82,6 +148,7 @@ pub fn list_remarks(addition: &MachineTypeAddition) -> Vec<String> {
             });
         }
     }
+    lines.extend(list_doubts(addition));
     if !addition.existing.is_empty() {
         lines.push(format!("Already listed, and left alone: {}.", name_types(&addition.existing)));
     }
@@ -105,7 +172,8 @@ pub fn describe_edit(addition: &MachineTypeAddition) -> String {
 }
 
 fn name_types(names: &[impl AsRef<str>]) -> String {
-    join_truncated(names.iter().map(AsRef::as_ref), NAMED_TYPES, NAMED_TYPES)
+    let shown = if names.len() > MAX_ROWS { 2 } else { NAMED_TYPES };
+    join_truncated(names.iter().map(AsRef::as_ref), shown, shown)
 }
 
 fn describe_hardware(new: &NewMachineType) -> String {

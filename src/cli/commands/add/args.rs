@@ -16,13 +16,17 @@ use crate::cli::edits::EditInputArgs;
 /// AMIs are not copied; pass the references with `--artifacts`, or fill them in afterwards. With
 /// `check.promotion-order`, they are copied from the previous landscape if it has the version.
 ///
+/// The first version of an image is written from `--artifacts` alone. A version that is already listed
+/// gets the regions and flavors that it lacks; its references are never replaced.
+///
 /// With `--classification supported`, a version that is already listed as a preview is promoted.
 ///
 /// The output shows which flavor each machine type gets, which default versions change, and which
 /// Shoots will be upgraded automatically.
 ///
 /// A machine type gets its sizes and capabilities from `--machine-catalog`, and then from the cloud's
-/// naming scheme. A glob such as 'm7i.*' adds a family. Nothing is written while a value is unknown.
+/// naming scheme. A glob such as 'm7i.*' adds a family, without its obsolete, restricted and Mac
+/// types. Nothing is written while a value is unknown.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap add [OPTIONS] <KIND> <NAME>... [PATH]...")]
@@ -40,7 +44,8 @@ pub(in crate::cli) struct AddArgs {
     ///
     /// Defaults to the nearest lower version.
     ///
-    /// A machine type supplies the capabilities that the catalog lacks, and fields such as `storage`.
+    /// A machine type supplies the GPUs and capabilities that the catalog and the name leave open, and
+    /// fields such as `storage`. The report lists them.
     #[arg(long, value_name = "NAME")]
     pub like: Option<String>,
     /// Read image references from release manifests or lists.
@@ -108,7 +113,7 @@ pub(in crate::cli) struct AddArgs {
     /// Output format.
     #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<AddFormat>(), default_value_t, help_heading = "Output")]
     pub format: AddFormat,
-    /// Do not truncate the lists in the review of the edit.
+    /// List every new machine type, and do not truncate the review of the edit.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]

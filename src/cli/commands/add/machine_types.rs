@@ -1,9 +1,13 @@
 //! `cpcap add machine-type`: adds machine types from a catalog.
 
+use cpcap_analysis::Manifests;
+use cpcap_analysis::landscape::parse_files;
+use cpcap_analysis::uses::EntryKind;
+use cpcap_base::source::Sources;
 use cpcap_gardener::matching::NamePattern;
 use cpcap_host::{CliError, CliResult, Io};
 use cpcap_input::runner::LoadedInputs;
-use cpcap_ops::add::machine_types::{MachineTypeRequest, NewMachineType, add_machine_types};
+use cpcap_ops::add::machine_types::{MachineTypeAddition, MachineTypeRequest, add_machine_types};
 use cpcap_ops::editing::{EditInputs, ProfileChoice};
 use cpcap_output::json;
 use cpcap_output::views::new_machine_types::{self, NewMachineTypesReport};
@@ -52,7 +56,7 @@ pub(super) fn add_to_landscape(
     let (additions, texts) =
         add_machine_types(inputs, request, &loaded.settings).map_err(CliError::operation)?;
     for addition in &additions {
-        let document = new_machine_types::build_document(addition);
+        let document = new_machine_types::build_document(addition, args.expand);
         match args.format {
             AddFormat::Table => {
                 edits.reports.push(io.render(document, args.display.quiet, args.display.color));
@@ -65,6 +69,7 @@ pub(super) fn add_to_landscape(
         if !addition.added.is_empty() {
             let description = new_machine_types::describe_edit(addition);
             edits.record_shared(addition.file_id, &texts[&addition.file_id], vec![description]);
+            edits.mark_draft(&addition.missing_entries, EntryKind::MachineType);
         }
         let prefix =
             if additions.len() > 1 { format!("{}: ", addition.profile) } else { String::new() };
@@ -75,12 +80,19 @@ pub(super) fn add_to_landscape(
     if args.format == AddFormat::Json {
         edits.reports.push(json::to_pretty_string(&NewMachineTypesReport::new(&additions))?);
     }
-    let fails = additions.iter().flat_map(|addition| &addition.added).any(NewMachineType::fails)
-        && !args.force;
+    record_catalogs(loaded, &edits.sources);
+    let fails = additions.iter().any(MachineTypeAddition::fails) && !args.force;
     if fails {
         edits.warn("help: to add such a machine type anyway, use --write --force".to_owned());
     }
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = fails || args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
     Ok(shoots::exit_code(!is_incomplete, fails))
+}
+
+/// Records the edited profiles, so that the warnings about the catalogs are printed as in `lint`.
+fn record_catalogs(loaded: &LoadedInputs<'_>, sources: &Sources) {
+    let files = parse_files(sources, &loaded.current_files());
+    let manifests = Manifests::new(&files, &[]);
+    loaded.record_catalog_use(&manifests.snapshot(sources, &loaded.settings.provider_rules));
 }

@@ -18,7 +18,9 @@ use cpcap_ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactRemarks, ArtifactTable, EditInputs,
     PreviousStage, RelatedChanges, add_version,
 };
-use cpcap_ops::editing::{EditError, EditTarget, ProfileFamilies, list_edit_targets};
+use cpcap_ops::editing::{
+    EditError, EditTarget, ProfileFamilies, list_edit_targets, list_missing_entries,
+};
 use cpcap_output::json;
 use cpcap_output::views::add::{AddReport, describe_problems};
 
@@ -39,7 +41,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
     }
     let artifacts = artifact_files::read_artifacts(args, entry.name, &paths, io)?;
     let request = InputRequest {
-        machine_catalogs: args.catalogs.files(),
+        machine_catalogs: args.catalogs.files().or(is_machine_type.then_some(&[])),
         profiles: &args.profile.profiles,
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
@@ -134,6 +136,7 @@ fn add_to_landscape(
             EditInputs { sources: &edits.sources.clone(), inputs: &inputs, asked: primary };
         let request = AddRequest {
             entry,
+            allows_similar_name: args.force,
             like: args.like.as_deref().unwrap_or_default(),
             classification: args.classification.map(|choice| match choice {
                 NewClassification::Preview => Classification::Preview,
@@ -321,6 +324,7 @@ fn record_edit(
         completed.replace(addition.profile.file, related.completed_text.as_str());
     }
     edits.record(addition.profile.file, addition.text, report.describe_edit(addition, related));
+    edits.mark_draft(&list_missing_entries(addition.profile), addition.entry.what);
     if args.classification != Some(NewClassification::Preview)
         && related.boot_warnings.iter().any(|warning| !warning.shoots.is_empty())
     {

@@ -65,6 +65,7 @@ pub(super) fn attach_candidates(
             }
             Some("like") => arg.add(from_line(profile_names::complete_existing_versions)),
             Some("flavor") => arg.add(from_line(profile_names::complete_flavors)),
+            Some("selector") => arg.add(from_line(profile_names::complete_selector)),
             Some("provider-image") => arg.add(from_line(profile_names::complete_provider_images)),
             Some("region") => arg.add(from_line(profile_names::complete_regions)),
             Some("shoot") => arg.add(from_line(profile_names::complete_shoots)),

@@ -154,6 +154,22 @@ pub(super) fn complete_flavors(line: &CommandLine) -> Vec<CompletionCandidate> {
     complete_capability(line, &line.positionals)
 }
 
+/// Completes `NAME`, `!NAME`, `NAME=VALUE` or `NAME!=VALUE`.
+pub(super) fn complete_selector(line: &CommandLine) -> Vec<CompletionCandidate> {
+    let is_retire = line.positionals.first().is_some_and(|kind| kind == "machine-type");
+    let paths = line.positionals.get(if is_retire { 2 } else { 0 }..).unwrap_or_default();
+    let word = line.current_list().pop().unwrap_or_default();
+    let (prefix, list) = match word.split_once('=') {
+        Some((name, _)) => {
+            (format!("{name}="), ProfileList::CapabilityValues(name.trim_suffix('!').to_owned()))
+        }
+        None if word.starts_with('!') => ("!".to_owned(), ProfileList::Capabilities),
+        None => (String::new(), ProfileList::Capabilities),
+    };
+    let candidates = load_candidates(line, paths, &list).into_iter();
+    candidates.map(|candidate| candidate.add_prefix(prefix.clone())).collect()
+}
+
 pub(super) fn complete_provider_images(line: &CommandLine) -> Vec<CompletionCandidate> {
     load_candidates(line, &line.positionals, &ProfileList::ProviderImages)
 }

@@ -78,7 +78,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             self.output.summarizes_projects() && self.options.requirements.is_none();
         let candidates = if summarizes_projects { self.selected } else { &[] };
         let parents = ShownParents::new(candidates, self.snapshot, &|parent| {
-            self.options.query.look_up(parent).missing.is_empty()
+            self.options.look_up(parent).missing.is_empty()
         });
         let results =
             self.snapshot.visit_profiles(self.selected, |profile| self.query(profile, &parents));

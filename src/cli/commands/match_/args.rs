@@ -12,6 +12,7 @@ use cpcap_input::settings::args::ReleaseArgs;
 use cpcap_input::values::ImageSelector;
 
 use crate::cli::destination::parse_format;
+use crate::cli::selector::SelectorArgs;
 
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
@@ -26,7 +27,7 @@ cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
 /// compatible with it, as the Gardener Dashboard does.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES, override_usage = USAGE)]
-#[command(group(ArgGroup::new("names").args(["machine_types", "images", "regions", "bastion"]).required(true).multiple(true)))]
+#[command(group(ArgGroup::new("names").args(["machine_types", "selector", "images", "regions", "bastion"]).required(true).multiple(true)))]
 #[command(mut_arg("quiet", |arg| arg.help("Print only compatible names, one per line")))]
 pub(in crate::cli) struct MatchArgs {
     /// Files, directories or globs with profiles, or `-` for stdin.
@@ -41,6 +42,8 @@ pub(in crate::cli) struct MatchArgs {
     /// Quote globs to protect them from the shell. Can be repeated.
     #[arg(long = "machine-type", short = 'm', value_delimiter = ',', value_name = "NAME", value_parser = NamePattern::new)]
     pub machine_types: Vec<NamePattern>,
+    #[command(flatten)]
+    pub selector: SelectorArgs,
     /// Image name or glob, optionally with :VERSION.
     ///
     /// Can be repeated.
@@ -54,7 +57,7 @@ pub(in crate::cli) struct MatchArgs {
     /// Show the machine type and image for a bastion.
     ///
     /// Add `--explain` to list the rejected candidates.
-    #[arg(long, conflicts_with_all = ["machine_types", "images", "versions", "secure_boot", "in_place", "gpu"])]
+    #[arg(long, conflicts_with_all = ["machine_types", "selector", "images", "versions", "secure_boot", "in_place", "gpu"])]
     pub bastion: bool,
     /// Require the image to be available in REGION.
     ///

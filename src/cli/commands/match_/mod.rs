@@ -50,6 +50,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     let analysis = (AnalysisCommand::Match, args.preview.enabled());
     run_analysis(analysis, &request, io, |loaded, snapshot, problems, io| {
         loaded.audit_catalogs(snapshot, request.consults_catalogs, io)?;
+        args.selector.require_defined(snapshot)?;
         command.show_matches(loaded, snapshot, problems, io)
     })
 }
@@ -59,6 +60,7 @@ impl<'c> MatchCommand<'c> {
         let requirements = parse_worker_requirements(args)?;
         let options = MatchOptions {
             query: args.query(),
+            selector: args.selector.to_selector(),
             regions: &args.regions,
             requirements: if args.bastion { None } else { requirements },
             bastion: args.bastion,

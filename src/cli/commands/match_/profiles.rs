@@ -276,7 +276,7 @@ fn list_matching<'a>(
     let matching = snapshot.visit_profiles(profiles, |profile| {
         let regions = profile.regions();
         let has_names = options.regions.iter().all(|region| regions.contains(&region.as_str()))
-            && options.query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
+            && options.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
         has_names.then(|| profile.objects())
     });
     matching.into_iter().flatten().flatten().collect()

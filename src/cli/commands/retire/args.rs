@@ -6,6 +6,7 @@ use cpcap_input::values::{self, TimeArg};
 
 use crate::cli::destination::parse_format;
 use crate::cli::edits::EditInputArgs;
+use crate::cli::selector::SelectorArgs;
 
 /// Deprecate and remove a version, machine type or capability.
 ///
@@ -14,14 +15,15 @@ use crate::cli::edits::EditInputArgs;
 /// If a Shoot still needs it, the removal takes two runs. The first run deprecates the entry: a
 /// version gets an expiration date, and a machine type gets `usable: false`. The second run removes
 /// the entry once it is unused. A prefix such as 1.32 covers all of its patch versions, and a
-/// glob such as 'm4.*' covers all matching machine types.
+/// glob such as 'm4.*' covers all matching machine types, or those of them that `--selector` selects.
 ///
 /// For a capability or one of its values, the plan lists the machine types, pools and projects that
 /// still need it. Once nothing does, it is removed everywhere, with the flavors that have no other value.
 ///
 /// `--write` makes the edits that are possible now. This may also modify NamespacedCloudProfiles,
 /// including those read with `--with`. If no selected CloudProfile lists the entry, it is retired
-/// from the NamespacedCloudProfile that does.
+/// from the NamespacedCloudProfile that does. With `--notice`, a NamespacedCloudProfile gets its own
+/// expiration date for a version that it inherits.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]
@@ -35,6 +37,8 @@ pub(in crate::cli) struct RetireArgs {
     /// Any further arguments are paths to profiles.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
+    #[command(flatten)]
+    pub selector: SelectorArgs,
 
     #[command(flatten)]
     pub profile: ProfileArgs,
@@ -130,4 +134,5 @@ Examples:
   cpcap retire kubernetes 1.32 --all-profiles --notice 90d --write
   cpcap retire kubernetes 1.32 --stored export.yaml --group-by project
   cpcap retire machine-type m5.large -p profile.yaml --with shoots/ -f markdown
+  cpcap retire machine-type '*' -l 'generation!=gen2' --write
   cpcap retire capability generation=gen1 -p profile.yaml --stored export.yaml";

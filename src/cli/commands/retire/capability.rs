@@ -1,5 +1,6 @@
 //! `cpcap retire capability`: plans the removal of a capability or value, and makes it if nothing needs it.
 
+use cpcap_edit::find_dropped_comments;
 use cpcap_host::{CliError, CliResult, Io};
 use cpcap_input::runner::LoadedInputs;
 use cpcap_ops::editing::{EditInputs, ProfileChoice};
@@ -59,6 +60,11 @@ pub(super) fn retire_in_landscape(
             edits.record_shared(plan.file_id, text, vec![view.describe_edit()]);
         } else {
             edits.warn(format!("{} does not name {}", plan.profile, retired.title()));
+        }
+    }
+    for (file, text) in &texts {
+        for comment in find_dropped_comments(loaded.sources.get(*file).text(), text) {
+            edits.warn(format!("the edit deletes the comment `{comment}`"));
         }
     }
     if args.format == RetireFormat::Json {

@@ -2,6 +2,7 @@
 
 pub(in crate::cli) mod args;
 mod capability;
+mod extension;
 
 use std::path::{Path, PathBuf};
 
@@ -42,6 +43,8 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = parse_entry(args, &io.cwd)?;
     if args.what == WhatArg::MachineType {
         NamePattern::new(entry.name).map_err(|error| CliError::usage(error.to_string()))?;
+    } else if args.selector.is_set() {
+        return Err(CliError::usage("--selector only applies to machine types"));
     }
     let retired = (args.what == WhatArg::Capability).then(|| RetiredCapability::parse(entry.name));
     if retired.is_some() {
@@ -99,11 +102,26 @@ fn retire_in_landscape(
 ) -> CliResult {
     let profile = args.profile_name.as_deref().or(loaded.selection.single_name());
     let mut targets = Vec::new();
-    let is_complete = !check_and_read(AnalysisCommand::Retire, loaded, io, |input| {
-        targets = list_edit_targets(input, entry, &|item| {
+    let mut defined = Ok(());
+    let is_complete = !check_and_read(AnalysisCommand::Retire, loaded, io, |snapshot| {
+        targets = list_edit_targets(snapshot.input, entry, &|item| {
             loaded.selection.includes(item) && profile.is_none_or(|name| item.is_called(name))
         });
+        defined = args.selector.require_defined(snapshot);
+        if args.selector.is_set() {
+            let selector = args.selector.to_selector();
+            targets.iter_mut().for_each(|target| target.narrow(&selector, snapshot));
+        }
     });
+    defined?;
+    if let [project] = &targets[..]
+        && args.notice.is_some()
+        && project.is_namespaced
+        && project.matching_entries(entry).is_empty()
+        && extension::extend_version(args, (project, entry), notice, loaded, edits, io)?
+    {
+        return Ok(shoots::exit_code(is_complete, false));
+    }
     let targets = select_targets(args, entry, targets, loaded)?;
     let mut run = RetireRun {
         args,
@@ -294,6 +312,13 @@ fn select_targets(
     targets.retain(|target| {
         (edits_all && target.is_incomplete) || !target.matching_entries(entry).is_empty()
     });
+    if targets.is_empty() && args.selector.is_set() {
+        let selector = args.selector.to_selector();
+        let name = messages::quoted(entry.name);
+        return Err(CliError::input(format!(
+            "no machine type matches {name} and --selector '{selector}'"
+        )));
+    }
     // The plan for a CloudProfile covers its children.
     if targets.iter().any(|target| !target.is_namespaced) {
         targets.retain(|target| !target.is_namespaced);

@@ -15,6 +15,7 @@ use cpcap_input::values::{self, ImageSelector};
 use cpcap_ops::table::{TableFilters, TableKind};
 
 use crate::cli::destination::parse_format;
+use crate::cli::selector::SelectorArgs;
 
 /// Show a compatibility or availability matrix.
 ///
@@ -24,6 +25,7 @@ use crate::cli::destination::parse_format;
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit legends")))]
+#[command(mut_arg("selector", |arg| arg.help_heading("Filters")))]
 pub(in crate::cli) struct TableArgs {
     /// Files, directories, globs, or `-` for stdin.
     ///
@@ -63,6 +65,8 @@ pub(in crate::cli) struct TableArgs {
     /// Takes a comma-separated list. Can be repeated.
     #[arg(long, short = 'm', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
     pub machine_type: Vec<NamePattern>,
+    #[command(flatten)]
+    pub selector: SelectorArgs,
     /// Filter by image name or glob, or by NAME:VERSION.
     ///
     /// Takes a comma-separated list. Can be repeated.
@@ -185,6 +189,7 @@ impl TableArgs {
     pub(crate) fn filters(&self) -> TableFilters {
         TableFilters {
             machine_types: self.machine_type.clone(),
+            selector: self.selector.to_selector(),
             images: ImageSelector::names(&self.image),
             versions: ImageSelector::versions(&self.image, &self.version),
             classifications: self.classification.clone(),

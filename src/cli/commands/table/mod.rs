@@ -88,6 +88,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
             io,
             |snapshot, problems, io| {
                 loaded.audit_catalogs(snapshot, request.consults_catalogs, io)?;
+                args.selector.require_defined(snapshot)?;
                 tabulate_landscape(args, loaded, snapshot, problems, io)
             },
         )

@@ -104,7 +104,7 @@ fn find_regional_mapping(slot: &ImageReferenceField<'_>) -> Option<FieldPath> {
     (mapping.parent()?.last_name() == "regions").then_some(mapping)
 }
 
-fn describe_target(region: Option<&str>, flavor: &FlavorKey) -> String {
+pub(super) fn describe_target(region: Option<&str>, flavor: &FlavorKey) -> String {
     let region = region.map_or_else(
         || "the global image".to_owned(),
         |name| format!("region {}", mask_cell(name)),
@@ -423,7 +423,7 @@ pub(super) fn match_artifacts(
 }
 
 /// Returns the architectures of a profile's machine types.
-fn list_architectures<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
+pub(super) fn list_architectures<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
     let names: BTreeSet<_> = Matcher::new(profile)
         .machines()
         .iter()

@@ -7,14 +7,16 @@ use std::rc::Rc;
 
 use cpcap_analysis::messages::{join_truncated, join_with_and, quoted_list};
 use cpcap_analysis::resolution::image_locations::ImageReferenceField;
-use cpcap_base::hardware_words::{GENERATION, HOST_TYPE};
+use cpcap_base::hardware_words::{GEN1, GENERATION, HOST_TYPE};
 use cpcap_gardener::capability::ARCHITECTURE;
 use cpcap_gardener::hardware::{ImageIndex, Property};
 use cpcap_gardener::merge::DEFAULT_ARCHITECTURE;
 
 use super::artifact_table::ArtifactRow;
 use super::build_features::BuildFeatures;
-use super::copied_variant::{CopiedVariant, read_suffix, retain_copied_locations};
+use super::copied_variant::{
+    CopiedVariant, read_suffix, retain_copied_locations, retain_first_location,
+};
 use super::flavor_keys::{FlavorKey, format_values};
 use super::release_manifest::{BuildFacts, PublishedBuild};
 use super::row_flavors::FlavorResolver;
@@ -97,6 +99,34 @@ impl BuildSelector<'_> {
     ) -> Result<SelectedBuilds, Vec<String>> {
         self.require_known_region(&builds).map_err(|message| vec![message])?;
         retain_copied_locations(&mut builds, self.slots).map_err(|message| vec![message])?;
+        self.select_located(builds)
+    }
+
+    /// Like [`Self::select`], for a version that may have no image yet.
+    pub(super) fn select_without_template(
+        &self,
+        mut builds: Vec<PublishedBuild>,
+    ) -> Result<SelectedBuilds, Vec<String>> {
+        if self.slots.iter().any(|slot| !slot.value.is_empty()) {
+            return self.select(builds);
+        }
+        self.require_known_region(&builds).map_err(|message| vec![message])?;
+        retain_first_location(&mut builds, self.variant.profile);
+        // Without a capability for it, the second generation needs a version with a suffix.
+        if !self.has_capability(&Property::Generation)
+            && read_suffix(&GENERATION, self.variant.version).is_none()
+        {
+            let first_generation =
+                builds.iter().filter(|build| build.facts.generation == Some(GEN1));
+            let served: Vec<_> = first_generation.map(|build| build.facts.architecture).collect();
+            builds.retain(|build| {
+                build.facts.generation == Some(GEN1) || !served.contains(&build.facts.architecture)
+            });
+        }
+        self.select_located(builds)
+    }
+
+    fn select_located(&self, builds: Vec<PublishedBuild>) -> Result<SelectedBuilds, Vec<String>> {
         let candidates = builds.into_iter().map(|build| Candidate {
             values: build.facts.to_capabilities(&self.resolver.defined, &self.index),
             build,
@@ -248,6 +278,7 @@ impl BuildSelector<'_> {
         // Another variant, such as `-usi`, may exist only for other hardware.
         let is_continued = self.variant.has_same_suffix() && flavor.is_some();
         if !self.has_capability(&Property::Generation)
+            && !self.slots.is_empty()
             && let Some(wanted) = self.variant.find_generation(references, &builds, &self.index)
         {
             let matches = |candidate: &&Candidate| {

@@ -1,18 +1,19 @@
 //! Collects the fields of new machine types: from the catalog, then from the cloud's naming scheme, and
 //! then from the type that `--like` names.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use cpcap_analysis::messages::{quoted_list, quoted_short_list};
+use cpcap_analysis::messages::{quoted, quoted_list, quoted_short_list};
 use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
 use cpcap_base::grouping::group_by_key;
+use cpcap_base::machine_catalog::Availability;
 use cpcap_base::model::cloudprofile::MachineType;
 use cpcap_base::model::natural::compare_naturally;
 use cpcap_base::model::schema::extensions as schema;
 use cpcap_base::sort::StableSort as _;
-use cpcap_gardener::capability::{ARCHITECTURE, Vocabulary, architecture};
+use cpcap_gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, architecture};
 use cpcap_gardener::hardware::{Hardware, HardwareIndex, Size};
-use cpcap_gardener::provider::azure::{self, NETWORKING};
+use cpcap_gardener::provider::azure::NETWORKING;
 use cpcap_gardener::provider::machine_names::{MachineName, find_family};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -20,7 +21,7 @@ use serde_json::{Map, Value as Json};
 
 /// A message names about this many machine types.
 const NAMED_TYPES: usize = 4;
-/// The fields that describe the hardware, and so are never copied from another type.
+/// The fields that describe the hardware, and so are not copied as they are.
 pub(super) const OWN_FIELDS: [&str; 7] =
     ["name", "cpu", "gpu", "memory", "architecture", "capabilities", "usable"];
 
@@ -45,9 +46,13 @@ pub struct NewMachineType {
     pub accelerated_networking: Option<bool>,
     /// What it gets in the default version of each image that it is compatible with.
     pub images: Vec<OfferedImage>,
-    /// The other fields of the type that `--like` names.
+    /// The fields and capabilities that `--like` supplied, and that nothing has verified.
+    pub copied: BTreeSet<String>,
+    /// Whether it can be a Linux node.
+    pub availability: Availability,
+    /// The fields of the type that `--like` names, apart from [`OWN_FIELDS`].
     #[serde(skip)]
-    pub(super) copied: Map<String, Json>,
+    pub(super) other_fields: Map<String, Json>,
 }
 
 /// What a machine type gets if a pool names only the image.
@@ -73,18 +78,16 @@ struct Gap {
     field: String,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum GapCause {
+    /// Only a catalog can give the value.
     UnknownSize,
-    UnknownCapability,
+    /// `--like` could give it too.
+    UnknownValue,
+    /// A catalog may have it in a cell that is not read.
+    UnreadCell { catalog: String, heading: String },
     /// The hardware has none of the values that the profile defines.
     NoValue,
-}
-
-impl Gap {
-    fn new(cause: GapCause, field: &str) -> Self {
-        Self { cause, field: field.to_owned() }
-    }
 }
 
 /// Returns the types by series and size, or says what is unknown about them.
@@ -94,17 +97,22 @@ pub(super) fn describe_machine_types(
     names: &[&str],
     like: Option<&MachineType<'_>>,
 ) -> Result<Vec<NewMachineType>, String> {
-    let describer = Describer {
-        profile,
-        vocabulary: Vocabulary::new(&profile.profile.machine_capabilities),
-        like,
-    };
+    let vocabulary = &Vocabulary::new(&profile.profile.machine_capabilities);
     let mut types = Vec::new();
     let mut gaps = Vec::new();
     for name in names {
-        let mut own_gaps = Vec::new();
-        types.push(describer.describe(name, &index.look_up(name), &mut own_gaps));
-        gaps.extend(own_gaps.into_iter().map(|gap| (gap, *name)));
+        let mut describer = Describer {
+            profile,
+            vocabulary,
+            index,
+            like,
+            name,
+            hardware: &index.look_up(name),
+            copied: BTreeSet::new(),
+            gaps: Vec::new(),
+        };
+        types.push(describer.describe());
+        gaps.extend(describer.gaps.into_iter().map(|gap| (gap, *name)));
     }
     if !gaps.is_empty() {
         let catalogs = index.name_catalogs();
@@ -113,7 +121,7 @@ pub(super) fn describe_machine_types(
         );
         let reasons = by_names
             .into_iter()
-            .map(|((cause, names), fields)| describe_gaps(cause, &fields, &names, &catalogs));
+            .map(|((cause, names), fields)| describe_gaps(&cause, &fields, &names, &catalogs));
         return Err(reasons.collect::<Vec<_>>().join(". Also, "));
     }
     let provider = *profile.profile.provider_type;
@@ -127,7 +135,7 @@ pub(super) fn describe_machine_types(
     Ok(types)
 }
 
-fn describe_gaps(cause: GapCause, fields: &[String], names: &[&str], catalogs: &str) -> String {
+fn describe_gaps(cause: &GapCause, fields: &[String], names: &[&str], catalogs: &str) -> String {
     let names = quoted_short_list(names.iter().copied(), NAMED_TYPES);
     let columns = if fields.len() == 1 { "that column" } else { "those columns" };
     let fields = quoted_list(fields.iter().map(String::as_str));
@@ -136,127 +144,163 @@ fn describe_gaps(cause: GapCause, fields: &[String], names: &[&str], catalogs: &
     );
     match cause {
         GapCause::UnknownSize => unknown,
-        GapCause::UnknownCapability => format!("{unknown}, or name a similar type with --like"),
+        GapCause::UnknownValue => format!("{unknown}, or name a similar type with --like"),
+        GapCause::UnreadCell { catalog, heading } => format!(
+            "{catalog} may have {fields} for {names} in the column {}, which is not understood; \
+             name the column after the field and correct its cells, or remove it",
+            quoted(heading)
+        ),
         GapCause::NoValue => format!(
             "the profile defines no value of {fields} that fits {names}; add one to its `machineCapabilities` first"
         ),
     }
 }
 
+/// Collects the fields of one machine type.
 struct Describer<'d, 'a> {
     profile: &'d EffectiveProfile<'a>,
-    vocabulary: Vocabulary<'a>,
+    vocabulary: &'d Vocabulary<'a>,
+    index: &'d HardwareIndex<'d>,
     like: Option<&'d MachineType<'a>>,
+    name: &'d str,
+    hardware: &'d Hardware<'d>,
+    copied: BTreeSet<String>,
+    gaps: Vec<Gap>,
 }
 
-impl Describer<'_, '_> {
-    /// The result is only complete if no `gaps` are added.
-    fn describe(&self, name: &str, hardware: &Hardware<'_>, gaps: &mut Vec<Gap>) -> NewMachineType {
-        let [cpu, memory, gpu] = Size::ALL.map(|size| {
-            let quantity = hardware.determine_size(size);
-            gaps.extend(quantity.is_none().then(|| Gap::new(GapCause::UnknownSize, size.field())));
-            quantity.unwrap_or_default()
-        });
-        let architecture = self.find_architecture(name, hardware);
-        gaps.extend(
-            architecture.is_none().then(|| Gap::new(GapCause::UnknownCapability, ARCHITECTURE)),
-        );
+impl<'a> Describer<'_, 'a> {
+    /// The result is only complete if there are no gaps afterwards.
+    fn describe(&mut self) -> NewMachineType {
+        let [cpu, memory, gpu] = Size::ALL.map(|size| self.find_size(size).unwrap_or_default());
+        let architecture = self.find_architecture();
         let mut capabilities = BTreeMap::new();
         for definition in self.profile.profile.machine_capabilities.iter() {
             let capability = *definition.name;
             let defined: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
-            let values = match architecture {
-                None if capability == ARCHITECTURE => continue,
-                Some(own) if capability == ARCHITECTURE => {
-                    Some(Vec::from_iter(defined.contains(&own).then_some(own)))
-                }
-                _ => hardware.determine_values(
-                    capability,
-                    &defined,
-                    self.copy_values(capability).as_deref(),
-                ),
+            let values = if capability == ARCHITECTURE {
+                architecture.map(|own| Vec::from_iter(defined.contains(&own).then_some(own)))
+            } else {
+                self.find_values(capability, &defined)
             };
-            match values {
-                None => gaps.push(Gap::new(GapCause::UnknownCapability, capability)),
-                Some(values) if values.is_empty() => {
-                    gaps.push(Gap::new(GapCause::NoValue, capability));
-                }
-                Some(values) => {
-                    capabilities.insert(
-                        capability.to_owned(),
-                        values.into_iter().map(str::to_owned).collect(),
-                    );
-                }
+            let Some(values) = values else { continue };
+            if values.is_empty() {
+                self.add_gap(GapCause::NoValue, capability);
             }
+            capabilities
+                .insert(capability.to_owned(), values.into_iter().map(str::to_owned).collect());
         }
         NewMachineType {
-            name: name.to_owned(),
+            name: self.name.to_owned(),
             cpu,
             gpu,
             memory,
             architecture: architecture.unwrap_or_default().to_owned(),
-            accelerated_networking: self.find_acceleration(hardware, &capabilities, gaps),
+            accelerated_networking: self.find_acceleration(),
             capabilities,
             images: Vec::new(),
-            copied: self.copy_fields().unwrap_or_default(),
+            availability: self.hardware.determine_availability(),
+            other_fields: self.copy_other_fields().unwrap_or_default(),
+            copied: std::mem::take(&mut self.copied),
         }
     }
 
+    fn add_gap(&mut self, cause: GapCause, field: &str) {
+        self.gaps.push(Gap { cause, field: field.to_owned() });
+    }
+
+    /// Settles a field that neither the catalog nor the name gives. `values` are those that it can
+    /// have, and `similar` is what `--like` has.
+    fn copy<T>(&mut self, field: &str, values: &[&str], similar: Option<T>) -> Option<T> {
+        if let Some((catalog, heading)) = self.index.find_unread_cell(self.name, field, values) {
+            let cause =
+                GapCause::UnreadCell { catalog: catalog.to_owned(), heading: heading.to_owned() };
+            self.add_gap(cause, field);
+            return None;
+        }
+        match (&similar, self.like) {
+            (Some(_), _) => drop(self.copied.insert(field.to_owned())),
+            (None, Some(_)) => self.add_gap(GapCause::UnknownSize, field),
+            (None, None) => self.add_gap(GapCause::UnknownValue, field),
+        }
+        similar
+    }
+
+    fn find_size(&mut self, size: Size) -> Option<String> {
+        if let Some(quantity) = self.hardware.determine_size(size) {
+            return Some(quantity);
+        }
+        if size != Size::Gpu {
+            self.add_gap(GapCause::UnknownSize, size.field());
+            return None;
+        }
+        let similar =
+            self.like.map(|like| like.gpu.as_ref().map_or("0".to_owned(), ToString::to_string));
+        let is_possible = |count: &String| count != "0" || !self.hardware.is_gpu_series();
+        let similar = similar.filter(is_possible);
+        self.copy(size.field(), &[], similar)
+    }
+
     /// The machine types of one family have the same processor.
-    fn find_architecture(&self, name: &str, hardware: &Hardware<'_>) -> Option<&str> {
-        hardware.determine_architecture().or_else(|| {
-            let provider = *self.profile.profile.provider_type;
-            let sibling = find_family(provider, name).and_then(|family| {
-                let mut listed = self.profile.profile.machine_types.iter();
-                listed.find(|entry| find_family(provider, *entry.name) == Some(family))
+    fn find_architecture(&mut self) -> Option<&'a str> {
+        let provider = *self.profile.profile.provider_type;
+        let resolve = |entry| architecture::resolve_for_machine_type(entry, self.vocabulary);
+        let known = self.hardware.determine_architecture().or_else(|| {
+            let family = find_family(provider, self.name)?;
+            let mut listed = self.profile.profile.machine_types.iter();
+            resolve(listed.find(|entry| find_family(provider, *entry.name) == Some(family))?)
+        });
+        let similar = self.like.and_then(resolve);
+        known.or_else(|| self.copy(ARCHITECTURE, &ARCHITECTURES, similar))
+    }
+
+    fn find_values<'v>(&mut self, capability: &str, defined: &[&'v str]) -> Option<Vec<&'v str>> {
+        self.hardware.determine_values(capability, defined, None).or_else(|| {
+            let similar = self.like.and_then(|like| {
+                let values = self.vocabulary.defaulted(&like.capabilities, capability)?;
+                let values: Vec<&str> = values.iter().map(|value| value.value).collect();
+                self.hardware.determine_values(capability, defined, Some(&values))
             });
-            architecture::resolve_for_machine_type(sibling.or(self.like)?, &self.vocabulary)
+            self.copy(capability, defined, similar)
         })
     }
 
-    fn copy_values(&self, capability: &str) -> Option<Vec<&str>> {
-        let values = self.vocabulary.defaulted(&self.like?.capabilities, capability)?;
-        Some(values.iter().map(|value| value.value).collect())
-    }
-
-    fn copy_fields(&self) -> Option<Map<String, Json>> {
+    fn copy_other_fields(&mut self) -> Option<Map<String, Json>> {
         let cursor = self.profile.objects().locate(self.like?)?;
         let Json::Object(mut fields) = cursor.tree().to_json(cursor.node()?) else {
             return None;
         };
         fields.retain(|name, _| !OWN_FIELDS.contains(&name.as_str()));
+        self.copied.extend(fields.keys().cloned());
+        // On OpenStack, this type stands for the flavor's own disk.
+        if let Some(storage) =
+            fields.get_mut("storage").filter(|storage| storage["type"] == "default")
+            && let Some(size) = self.hardware.determine_root_disk()
+        {
+            storage["size"] = size.into();
+            self.copied.remove("storage");
+            self.copied.extend(storage.get("class").map(|_| "storage.class".to_owned()));
+        }
         Some(fields)
     }
 
     /// Returns `None` unless the profile lists the types with accelerated networking in `providerConfig`.
-    fn find_acceleration(
-        &self,
-        hardware: &Hardware<'_>,
-        capabilities: &BTreeMap<String, Vec<String>>,
-        gaps: &mut Vec<Gap>,
-    ) -> Option<bool> {
-        let artifacts = self
-            .profile
-            .artifacts
-            .as_ref()
-            .filter(|artifacts| artifacts.provider.name == schema::azure::NAME)?;
+    /// The extension ignores that list once the profile defines capabilities.
+    fn find_acceleration(&mut self) -> Option<bool> {
+        let artifacts = self.profile.artifacts.as_ref()?;
         let listed = &artifacts.config.machine_types;
-        if listed.is_empty() {
+        if artifacts.provider.name != schema::azure::NAME
+            || listed.is_empty()
+            || !self.vocabulary.is_empty()
+        {
             return None;
         }
-        let declared = capabilities
-            .get(NETWORKING)
-            .map(|values| values.iter().any(|value| value == azure::ACCELERATED));
-        let copied = self.like.map(|like| {
+        let similar = self.like.map(|like| {
             listed.iter().any(|entry| {
                 *entry.name == *like.name && *entry.accelerated_networking == Some(true)
             })
         });
-        let is_accelerated = declared.or_else(|| hardware.determine_acceleration()).or(copied);
-        let gap = Gap::new(GapCause::UnknownCapability, NETWORKING);
-        if is_accelerated.is_none() && !gaps.contains(&gap) {
-            gaps.push(gap);
-        }
+        let is_accelerated =
+            self.hardware.determine_acceleration().or_else(|| self.copy(NETWORKING, &[], similar));
         // Some profiles list only the types that have it.
         let lists_others = listed.iter().any(|entry| *entry.accelerated_networking != Some(true));
         is_accelerated.filter(|is_accelerated| *is_accelerated || lists_others)

@@ -9,13 +9,6 @@ use cpcap_gardener::matching::IndexedMachineType;
 
 use super::facts::{NewMachineType, OfferedImage};
 
-impl NewMachineType {
-    /// Whether it gets no image, or one with which no node starts.
-    pub fn fails(&self) -> bool {
-        self.images.is_empty() || self.images.iter().any(|image| image.problem.is_some())
-    }
-}
-
 pub(super) fn add_selected_images(
     profile: &EffectiveProfile<'_>,
     types: &mut [NewMachineType],

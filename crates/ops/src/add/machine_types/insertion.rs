@@ -39,7 +39,7 @@ pub(super) fn insert_machine_types<'a>(
             .filter(|name| !OWN_FIELDS.contains(&name.as_str()));
         addition
             .omitted_fields
-            .extend(others.filter(|name| !new.copied.contains_key(*name)).cloned());
+            .extend(others.filter(|name| !new.other_fields.contains_key(*name)).cloned());
         items.push(ImitatedItem { position, model, value: build_entry(new, fields) });
     }
     insert_items(&mut editor, item, &path, &items)?;
@@ -150,7 +150,7 @@ fn find_place(neighbors: &[Neighbor<'_>], new: &NewMachineType, provider: &str) 
 /// `model` has the fields of the closest relative.
 fn build_entry(new: &NewMachineType, model: Option<&Map<String, Json>>) -> Json {
     let find = |field: &str| model.and_then(|fields| fields.get(field));
-    let mut entry = new.copied.clone();
+    let mut entry = new.other_fields.clone();
     entry.insert("name".to_owned(), json!(new.name));
     for (field, quantity) in [("cpu", &new.cpu), ("gpu", &new.gpu), ("memory", &new.memory)] {
         let number =

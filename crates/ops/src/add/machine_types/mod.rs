@@ -14,15 +14,19 @@ pub use facts::NewMachineType;
 use cpcap_analysis::landscape::forms::ShootForm;
 use cpcap_analysis::landscape::{DecodedObject, parse_files};
 use cpcap_analysis::resolution::effective_profile::EffectiveProfile;
+use cpcap_analysis::uses::EntryKind;
 use cpcap_analysis::{Manifests, messages};
 use cpcap_base::config::Settings;
+use cpcap_base::machine_catalog::Availability;
 use cpcap_base::model::cloudprofile::MachineType;
 use cpcap_base::source::FileId;
 use cpcap_edit::{ObjectEditor, finish_all};
 use cpcap_gardener::hardware::HardwareIndex;
 use cpcap_gardener::matching::NamePattern;
 
-use crate::editing::{EditError, EditInputs, EditedFiles, EditedProfile, ProfileChoice};
+use crate::editing::{
+    EditError, EditInputs, EditedFiles, EditedProfile, ProfileChoice, list_missing_entries,
+};
 
 #[derive(Clone, Copy)]
 pub struct MachineTypeRequest<'r> {
@@ -46,11 +50,32 @@ pub struct MachineTypeAddition {
     pub existing: Vec<String>,
     /// The fields that the closest existing machine types have, but the new ones lack.
     pub omitted_fields: BTreeSet<String>,
+    /// The machine types that a glob matches, but that cannot be Linux nodes, with the reason.
+    pub skipped: BTreeMap<String, Availability>,
+    /// The kinds of entry that the profile lacked before the edit.
+    #[serde(skip)]
+    pub missing_entries: Vec<EntryKind>,
     #[serde(skip)]
     pub file_id: FileId,
     /// The profile's position among the objects.
     #[serde(skip)]
     position: usize,
+}
+
+impl MachineTypeAddition {
+    /// Whether the profile has an image yet.
+    pub fn has_images(&self) -> bool {
+        !self.missing_entries.contains(&EntryKind::ImageVersion)
+    }
+
+    /// Whether no node of a new type would start.
+    pub fn fails(&self) -> bool {
+        self.added.iter().any(|new| {
+            new.availability > Availability::Restricted
+                || new.images.is_empty() && self.has_images()
+                || new.images.iter().any(|image| image.problem.is_some())
+        })
+    }
 }
 
 /// Returns the additions to each selected profile, and the edited files.
@@ -156,8 +181,18 @@ fn plan_addition(
     let listed = &profile.profile.machine_types;
     let names: BTreeSet<&str> =
         list_names(index).filter(|name| request.pattern.matches(name)).collect();
-    let (existing, new): (Vec<&str>, Vec<&str>) =
+    let (existing, mut new): (Vec<&str>, Vec<&str>) =
         names.into_iter().partition(|name| listed.find(name).is_some());
+    let mut skipped = BTreeMap::new();
+    if request.pattern.is_glob() {
+        new.retain(|name| match index.look_up(name).determine_availability() {
+            Availability::Available => true,
+            reason => {
+                skipped.insert((*name).to_owned(), reason);
+                false
+            }
+        });
+    }
     let like = request.like.map(|name| find_model(profile, name)).transpose()?;
     let added = facts::describe_machine_types(profile, index, &new, like)
         .map_err(|reason| EditError::Unresolved { reason })?;
@@ -166,6 +201,8 @@ fn plan_addition(
         added,
         existing: existing.into_iter().map(str::to_owned).collect(),
         omitted_fields: BTreeSet::new(),
+        skipped,
+        missing_entries: list_missing_entries(profile.item),
         file_id: profile.item.file,
         position,
     })

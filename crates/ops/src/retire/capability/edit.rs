@@ -3,7 +3,7 @@
 //! An omitted capability means every value, and an empty list means none. So an entry whose last value
 //! is retired goes as a whole, or is left for the user.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use cpcap_analysis::Snapshot;
 use cpcap_analysis::landscape::DecodedObject;
@@ -22,8 +22,8 @@ pub(super) struct DraftRemoval<'a> {
     pub removal: CapabilityRemoval,
     /// The machine types that have no other value.
     pub machine_types: Vec<&'a str>,
-    /// The images and versions that would be left without a flavor.
-    pub versions: BTreeSet<(&'a str, &'a str)>,
+    /// The images and versions that would be left without a flavor, or without one for an architecture.
+    pub versions: BTreeMap<(&'a str, &'a str), Option<&'a str>>,
 }
 
 pub(super) fn draft_removal<'a>(
@@ -44,7 +44,7 @@ pub(super) fn draft_removal<'a>(
             editor: ObjectEditor::new(item)?,
             removal: CapabilityRemoval::default(),
             machine_types: Vec::new(),
-            versions: BTreeSet::new(),
+            versions: BTreeMap::new(),
         },
     };
     let spec = (FieldPath::from("spec"), item.cursor().field("spec"));
@@ -82,6 +82,15 @@ fn list_items<'a>((path, cursor): &Located<'a>) -> Vec<Located<'a>> {
 
 fn read_strings(list: Cursor<'_>) -> Vec<&str> {
     list.list(|item| *item.string()).value
+}
+
+/// Finds an architecture that only the `removed` flavors have.
+fn find_lost_architecture<'a>(flavors: &[Located<'a>], removed: &[usize]) -> Option<&'a str> {
+    let read = |index: usize| read_strings(flavors[index].1.field(ARCHITECTURE));
+    let kept: Vec<_> =
+        (0..flavors.len()).filter(|index| !removed.contains(index)).map(read).collect();
+    let is_kept = |name: &&str| kept.iter().any(|own| own.is_empty() || own.contains(name));
+    removed.iter().flat_map(|index| read(*index)).find(|name| !is_kept(name))
 }
 
 struct Remover<'r, 'a> {
@@ -152,11 +161,14 @@ impl<'a> Remover<'_, 'a> {
         if !removed.is_empty() && removed.len() == maps.len()
             || is_architecture && self.is_only_value(architectures.1)
         {
-            self.draft.versions.insert(name);
+            self.draft.versions.insert(name, None);
             return Some(());
         }
         if is_architecture {
             self.remove_value(&architectures)?;
+        } else if let Some(lost) = find_lost_architecture(&maps, &removed) {
+            self.draft.versions.insert(name, Some(lost));
+            return Some(());
         }
         // Removing a flavor shifts the others, so it comes last.
         for (_, map) in maps.iter().enumerate().filter(|(index, _)| !removed.contains(index)) {

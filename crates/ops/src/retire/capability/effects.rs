@@ -12,8 +12,10 @@ use cpcap_analysis::resolution::indexed_profile::IndexedProfile;
 use cpcap_base::grouping::group_by_key;
 use cpcap_base::model::time::Time;
 use cpcap_base::revisions::Revisions;
+use cpcap_gardener::capability::declared_values;
 use cpcap_gardener::flavor_map::comparison::{MappedPair, NodeImage};
 use cpcap_gardener::flavor_map::{Answer, FlavorMap};
+use cpcap_gardener::hardware::{BOOT_PROPERTIES, HardwareIndex};
 
 use super::edit::{DraftRemoval, is_named};
 use super::{CapabilityNeed, RetiredCapability};
@@ -67,10 +69,11 @@ pub(super) fn list_needs<'a>(
         needs
             .push(CapabilityNeed::MachineType { name: (*name).to_owned(), pools: pools.collect() });
     }
-    for (image, version) in &draft.versions {
+    for ((image, version), architecture) in &draft.versions {
         needs.push(CapabilityNeed::Version {
             image: (*image).to_owned(),
             version: (*version).to_owned(),
+            architecture: architecture.map(str::to_owned),
         });
     }
     for ((before, after), pools) in group_by_key(moves) {
@@ -92,6 +95,11 @@ pub(super) fn list_needs<'a>(
         {
             changes.extend(compare_answers(old, new, (index != position, retired), draft, now));
         }
+    }
+    let unknown: BTreeSet<_> =
+        changes.iter().flat_map(|change| change.unverified.clone()).collect();
+    if !unknown.is_empty() {
+        needs.push(CapabilityNeed::UnknownValue { machine_types: Vec::from_iter(unknown) });
     }
     let may_move_pools = changes.iter().any(|change| !change.is_blocking);
     let blocking = changes.into_iter().filter(|change| change.is_blocking);
@@ -160,6 +168,8 @@ struct AnswerChange {
     after: String,
     /// Whether it rules out the removal even if no pool runs the pair.
     is_blocking: bool,
+    /// Those of the machine types that only an omission gives the remaining values.
+    unverified: Vec<String>,
 }
 
 /// What identifies the result for a pair, whatever the removal renames.
@@ -213,6 +223,7 @@ fn compare_answers<'p>(
     let classes = matcher.classify_machine_types(selected, |index| {
         (maps.old.hardware_group(&machines[index]), machines[index].is_inherited())
     });
+    let hardware = old.item.hardware(&old.profile);
     let mut changes = Vec::new();
     for class in classes {
         let machine = class.indices[0];
@@ -224,7 +235,7 @@ fn compare_answers<'p>(
             let pair = MappedPair { machine, version };
             let name = (*entry.image.name, *entry.version.version());
             let is_active = matcher.current(version, now).is_active();
-            if is_inherited && entry.version.is_inherited() || draft.versions.contains(&name) {
+            if is_inherited && entry.version.is_inherited() || draft.versions.contains_key(&name) {
                 served.extend(
                     (is_active
                         && maps.new.is_admitted(&maps.new.matcher.machines()[machine], version))
@@ -258,8 +269,35 @@ fn compare_answers<'p>(
                     summarize_answer(&answer)
                 },
                 is_blocking: blocking.is_some(),
+                unverified: match blocking {
+                    Some(_) => Vec::new(),
+                    None => list_unverified(old, &hardware, class.names(), retired),
+                },
             });
         }
     }
     changes
+}
+
+/// Lists the machine types whose value neither the profile, a catalog nor their name gives, if the
+/// capability decides whether an image boots.
+fn list_unverified<'n>(
+    profile: &EffectiveProfile<'_>,
+    hardware: &HardwareIndex<'_>,
+    names: impl Iterator<Item = &'n str>,
+    retired: RetiredCapability<'_>,
+) -> Vec<String> {
+    let capability = retired.capability;
+    let decides_boot = hardware.find_mapping(capability).is_some_and(|mapping| {
+        BOOT_PROPERTIES.iter().any(|row| row.is_advised && row.feature.name == mapping.feature)
+    });
+    let is_unverified = |name: &&str| {
+        let entry = profile.profile.machine_types.find(name);
+        entry.is_some_and(|entry| declared_values(&entry.capabilities, capability).is_empty())
+            && hardware.look_up(name).capability(capability).is_none()
+    };
+    if !decides_boot {
+        return Vec::new();
+    }
+    names.filter(is_unverified).map(str::to_owned).collect()
 }

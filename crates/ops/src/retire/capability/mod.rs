@@ -14,6 +14,7 @@ use cpcap_base::model::cloudprofile::CapabilityDefinition;
 use cpcap_base::source::FileId;
 use cpcap_edit::{ObjectEditor, finish_all};
 use cpcap_gardener::capability::ARCHITECTURE;
+use cpcap_gardener::matching::{CapabilityRequirement, CapabilitySelector};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -58,6 +59,9 @@ pub struct CapabilityPlan {
     pub removal: CapabilityRemoval,
     #[serde(skip)]
     pub file_id: FileId,
+    /// Selects the machine types that have only the retired value.
+    #[serde(skip)]
+    pub selector: CapabilitySelector,
 }
 
 /// Something that still needs the capability or value.
@@ -77,6 +81,14 @@ pub enum CapabilityNeed {
         image: String,
         /// The version.
         version: String,
+        /// The architecture to which this applies. Omitted if it applies to all.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        architecture: Option<String>,
+    },
+    /// Machine types would get another flavor because they omit the capability, and may not boot it.
+    UnknownValue {
+        /// Their names.
+        machine_types: Vec<String>,
     },
     /// Pools would get another image.
     Pools {
@@ -172,6 +184,7 @@ pub fn plan_capability_retirement(
             needs,
             removal: draft.removal,
             file_id: item.file,
+            selector: select_exclusive_types(retired, list_definitions(item, &snapshot)),
         });
     }
     Ok((plans, texts))
@@ -235,6 +248,21 @@ fn select_profiles(
         });
     }
     Ok(positions)
+}
+
+fn select_exclusive_types(
+    retired: RetiredCapability<'_>,
+    definitions: &[CapabilityDefinition<'_>],
+) -> CapabilitySelector {
+    let named = definitions.iter().filter(|definition| *definition.name == retired.capability);
+    let values = named.flat_map(|definition| definition.values.iter());
+    let others = values.filter(|value| Some(value.value) != retired.value);
+    let lack = others.map(|value| CapabilityRequirement {
+        capability: retired.capability.to_owned(),
+        value: Some(value.value.to_owned()),
+        is_negated: true,
+    });
+    CapabilitySelector(lack.collect())
 }
 
 fn list_definitions<'s, 'a>(

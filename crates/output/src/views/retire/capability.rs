@@ -73,18 +73,43 @@ impl CapabilityView<'_> {
     pub fn list_needs(self) -> Vec<String> {
         let mut steps = Vec::new();
         for needs in self.plan.needs.chunk_by(|a, b| discriminant(a) == discriminant(b)) {
+            if let [CapabilityNeed::MachineType { .. }, _, ..] = needs {
+                steps.push(self.describe_machine_types(needs));
+                continue;
+            }
             let shown = if self.expand { needs.len() } else { needs.len().min(MAX_STEPS) };
             steps.extend(needs[..shown].iter().map(|need| self.describe_need(need)));
             if shown < needs.len() {
-                let is_type = matches!(needs[0], CapabilityNeed::MachineType { .. });
-                let hint = if is_type { " `retire machine-type` also takes a glob." } else { "" };
                 steps.push(format!(
-                    "{} more like this (`--expand` shows all).{hint}",
+                    "{} more like this (`--expand` shows all).",
                     needs.len() - shown
                 ));
             }
         }
         steps
+    }
+
+    /// Names the machine types that are in use, however many others there are.
+    fn describe_machine_types(self, needs: &[CapabilityNeed]) -> String {
+        let mut names = Vec::new();
+        let mut used = Vec::new();
+        for need in needs {
+            if let CapabilityNeed::MachineType { name, pools } = need {
+                names.push(name.clone());
+                if !pools.is_empty() {
+                    used.push(format!(" {name} is used by {}.", self.name(pools)));
+                }
+            }
+        }
+        let selector = self.plan.selector.to_string();
+        format!(
+            "{} have only `{}`: {}.{} Retire them: {}",
+            pluralize(names.len(), "machine type"),
+            self.retired.value.unwrap_or(self.retired.capability),
+            self.name(&names),
+            used.concat(),
+            self.advise_retire("machine-type").word("*").option("selector", &selector)
+        )
     }
 
     pub fn describe_edit(self) -> String {
@@ -122,9 +147,10 @@ impl CapabilityView<'_> {
                 let retire = self.advise_retire("machine-type").word(name);
                 format!("Machine type {name} has only `{word}`{users}. Retire it: {retire}")
             }
-            CapabilityNeed::Version { image, version } => {
+            CapabilityNeed::Version { image, version, architecture } => {
+                let kind = architecture.as_ref().map(|name| format!("{name} ")).unwrap_or_default();
                 let retire = self.advise_retire("image").word(image).word(version);
-                format!("Every flavor of {image} {version} has only `{word}`. Retire that version: {retire}")
+                format!("Every {kind}flavor of {image} {version} has only `{word}`. Retire that version: {retire}")
             }
             CapabilityNeed::Pools { pools, before, after } => {
                 let outcome = match after {
@@ -152,9 +178,14 @@ impl CapabilityView<'_> {
                 };
                 format!("With {version}, the result for {} would change from {before} to: {after}. {remedy}", self.name(machine_types))
             }
+            CapabilityNeed::UnknownValue { machine_types } => format!(
+                "The `{capability}` of {} is unknown, and the removal would select another image. \
+                 State it in `capabilities`, or pass the cloud's list with `--machine-catalog`.",
+                self.name(machine_types)
+            ),
             CapabilityNeed::UnknownPools => {
                 "Some machine types would get another image, and the input does not show every pool that runs them. \
-                 Pass all Shoots with `--live` or `--stored`. An export without Shoots confirms that there are none."
+                 Pass all Shoots with `--live` or `--stored`. If the landscape has none, remove the value by hand."
                     .to_owned()
             }
             CapabilityNeed::Project { name, is_stored: true, .. } => {

@@ -2,6 +2,7 @@
 
 pub mod capability;
 mod effects;
+pub mod extension;
 mod groups;
 mod notifications;
 mod shoots;

@@ -4,6 +4,7 @@ use cpcap_base::model::cloudprofile::MachineType;
 use cpcap_base::model::quantity::Quantity;
 use cpcap_base::model::schema::extensions::{aws, gcp};
 
+use crate::provider::machine_names::MachineName;
 use crate::shoot::validation::context::ValidationContext;
 use crate::shoot::validation::field::ShootField;
 use crate::shoot::validation::kubelet::{DEFAULT_IMAGE_GC_HIGH, DEFAULT_IMAGE_GC_LOW};
@@ -262,10 +263,25 @@ pub(super) fn check_stated_gpus(context: &ValidationContext<'_, '_>) {
         return;
     };
     let check_pool = |pool: ShootField<'_>| {
-        let config = pool.find("providerConfig").filter(|config| !config.has("gpu"))?;
-        let stated = config.find("nodeTemplate.capacity.gpu")?;
+        if pool.find("providerConfig.gpu").is_some() {
+            return None;
+        }
         let machine_type = pool.get("machine.type");
         let gpus = catalog.find_machine(machine_type.text())?.machine_type.gpu.value.as_ref()?;
+        let Some(stated) = pool.find("providerConfig.nodeTemplate.capacity.gpu") else {
+            if gpus.sign() == 0
+                && MachineName::parse(gcp::NAME, machine_type.text()).gpus().is_some()
+            {
+                let predicate = "has GPUs, but the profile gives it none. The extension then asks \
+                                 for live migration, so Google Cloud rejects every new machine of \
+                                 the pool";
+                machine_type.flag(Conflict, predicate).help(
+                    "correct `gpu` in the profile, or set `nodeTemplate.capacity.gpu` in the \
+                     pool's `providerConfig`",
+                );
+            }
+            return None;
+        };
         if stated.read().quantity().value?.sign() == 0 && gpus.sign() > 0 {
             let predicate = format!(
                 "is 0, but machine type `{}` has GPUs. The extension then asks for live migration, \

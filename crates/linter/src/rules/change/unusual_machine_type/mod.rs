@@ -1,4 +1,5 @@
 mod message;
+mod omissions;
 mod relatives;
 
 use std::collections::{HashMap, HashSet};
@@ -71,12 +72,12 @@ pub fn check(
     };
     let positions: HashMap<&str, usize> =
         written.machine_types.iter().map(|machine| *machine.name).zip(0..).collect();
-    let candidates = matcher.machines().iter().enumerate().filter_map(|(index, machine)| {
+    let new_types = matcher.machines().iter().enumerate().filter_map(|(index, machine)| {
         let name = *machine.machine_type.name;
-        let position = positions.get(name)?;
-        if !added.contains(name) || !machine.is_usable() {
-            return None;
-        }
+        let position = *positions.get(name)?;
+        (added.contains(name) && machine.is_usable()).then_some((index, position, machine))
+    });
+    let candidates = new_types.clone().filter_map(|(index, position, machine)| {
         let relatives =
             comparison.find_relatives(index).or_else(|| comparison.find_same_hardware(index))?;
         let boot_disk = BootDisk::new(*profile.profile.provider_type, machine.machine_type);
@@ -86,9 +87,10 @@ pub fn check(
             settled: comparison.list_settled(machine),
             relatives,
         };
-        Some((situation, (*position, machine)))
+        Some((situation, (position, machine)))
     });
     let mut reports = Vec::new();
+    let mut reported = HashSet::new();
     for (Situation { settled, relatives, .. }, machines) in group_by_key(candidates) {
         let (position, first) = machines[0];
         let Some(version) = comparison.find_difference(first, &relatives, &settled) else {
@@ -105,7 +107,11 @@ pub fn check(
             .also_in_object(owner, span.unmarked(), "a comparable machine type")
             .help(comparison.advise(first, example));
         reports.push(report);
+        reported.extend(machines.iter().map(|(position, _)| *position));
     }
+    let others = new_types.filter(|(_, position, _)| !reported.contains(position));
+    let others: Vec<_> = others.map(|(_, position, machine)| (position, machine)).collect();
+    reports.extend(comparison.report_omissions(written, &others));
     reports
 }
 
