@@ -65,7 +65,7 @@ pub fn names(rules: &[&Rule]) -> String {
 pub fn markdown(rules: &[&Rule]) -> String {
     let mut table = comfy_table::Table::new();
     table.load_style(ASCII_MARKDOWN);
-    table.set_header(["Rule", "Origin", "Severity", "Verdict", "Since", "Description"]);
+    table.set_header(["Rule", "Origin", "Severity", "Verdict", "Description"]);
     for rule in rules {
         let link = format!("[`{0}`](rules/{0}.md)", rule.name);
         let summary = rule.summary.replace('|', "\\|");
@@ -74,7 +74,6 @@ pub fn markdown(rules: &[&Rule]) -> String {
             rule.origin.as_str(),
             rule.severity.as_str(),
             name_verdict(rule),
-            rule.since,
             summary.as_str(),
         ]);
     }
