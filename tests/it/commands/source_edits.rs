@@ -54,7 +54,7 @@ fn follow_rollout_guide(dir: &Dir) {
             _ => panic!("unsupported command in the guide: {command}"),
         }
     }
-    assert_eq!((edits, checks), (6, 2));
+    assert_eq!((edits, checks), (6, 1));
 }
 
 /// The profile of the guide, with comments and quotes that the edits must keep.
