@@ -65,6 +65,7 @@ nav:
       - reference/README.md
       - Help:
           - reference/troubleshooting.md
+          - reference/missing-input.md
           - reference/glossary.md
           - changelog.md
       - Setup:
