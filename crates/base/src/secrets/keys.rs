@@ -1,4 +1,8 @@
 //! What the name of a key says about its value. Case and punctuation are ignored.
+//!
+//! Everything below a key such as `password`, `token` or `licenseKey` is secret, except for
+//! booleans and variables. So is the `value` beside such a `name`, and the argument after such a
+//! flag. The name of a Secret and a reference to it are not secret, but a map in their place is.
 
 /// A value is secret if its key, or an enclosing one, ends with one of these words.
 const CREDENTIAL_WORDS: [&str; 33] = [

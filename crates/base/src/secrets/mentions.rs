@@ -1,4 +1,7 @@
 //! Decides whether the input of a renderer handles secrets.
+//!
+//! If it mentions a Secret or a credential, the renderer's error hides the values of known fields
+//! too.
 
 use super::strip_comments;
 use super::text::{BEARER_PREFIX, PRIVATE_KEY_BOUNDARY, has_credential_key, has_key};

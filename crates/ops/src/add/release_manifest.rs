@@ -1,4 +1,7 @@
 //! Reads Garden Linux's release manifests. Each describes one build for one platform and architecture.
+//!
+//! Without `require_uefi`, an amd64 image boots in both modes, but on Alibaba Cloud only with BIOS.
+//! If the profile has no capability for `secureboot`, such an image counts as requiring UEFI.
 
 use std::rc::Rc;
 

@@ -1,4 +1,7 @@
 //! Finds the pools in which a rollout may stop every node at the same time.
+//!
+//! If a pool's `minimum` is below 2, it is evaluated at its `maximum` instead. A pool that cannot
+//! grow beyond one node is exempt.
 
 use std::collections::{HashMap, HashSet};
 

@@ -2,6 +2,9 @@
 //!
 //! No choice of stand-ins finds the one text that a template tests for, so their outputs can all be
 //! equal although the decrypted value selects another branch.
+//!
+//! A test for an empty value does not count, nor does a comparison in the template of an object
+//! that is not Gardener's.
 
 /// The stand-in to find. It is a number, so that it survives conversions.
 pub(super) const MARKER: u32 = 7351;

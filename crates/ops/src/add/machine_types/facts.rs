@@ -1,5 +1,8 @@
 //! Collects the fields of new machine types: from the catalog, then from the cloud's naming scheme, and
 //! then from the type that `--like` names.
+//!
+//! `cpu` and `memory` never come from `--like`. For the architecture, a listed type of the same
+//! family takes precedence over it. An OpenStack flavor keeps the size of its own disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 

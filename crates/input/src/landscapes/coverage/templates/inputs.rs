@@ -1,4 +1,7 @@
 //! Finds changes to the variables and included files of templates that cpcap cannot render.
+//!
+//! Variables are matched by name. A common name, such as `version`, fails the check only in a file
+//! that names the template, or whose path has a word such as `vars`, `defaults` or `values`.
 
 use std::collections::{BTreeSet, HashMap};
 
