@@ -99,15 +99,19 @@ def profile_spec(versions: int, machine_types: int, legacy: bool, region_count: 
     }
 
 
-def namespaced_profile(project: int, parent: str) -> str:
-    spec = {
+def project_spec(project: int, parent: str) -> Manifest:
+    return {
         "parent": {"kind": "CloudProfile", "name": parent},
         "machineImages": [
             {"name": IMAGES[0], "versions": [{"version": "1001.0.0", "expirationDate": "2097-01-01T00:00:00Z"}]}
         ],
         "machineTypes": [machine_type(1000 + project)],
     }
-    return document("NamespacedCloudProfile", {"name": "extended", "namespace": f"garden-p{project}"}, spec)
+
+
+def namespaced_profile(project: int, parent: str) -> str:
+    metadata: Manifest = {"name": "extended", "namespace": f"garden-p{project}"}
+    return document("NamespacedCloudProfile", metadata, project_spec(project, parent))
 
 
 def worker_pool(number: int, zone: str) -> Manifest:
