@@ -134,7 +134,7 @@ impl Change {
                 _ => assert!(
                     !is_accepted
                         && !message("Rejected:")
-                        && (message("Could not be checked") || message("could not be read")),
+                        && (message("Missing input") || message("could not be read")),
                     "{output}"
                 ),
             }

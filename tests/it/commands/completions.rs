@@ -250,8 +250,10 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
             .collect();
         assert_eq!(shown, flags.iter().cloned().collect(), "{command}");
         for flag in &flags {
-            // These only refine another flag, and would not fit on the short page.
-            let refinements = ["--context", "--namespace", "--live-timeout", "--render-timeout"];
+            // These only refine another flag, and would not fit on the short page. For `--output`,
+            // it shows `--format FORMAT=FILE`.
+            let refinements =
+                ["--context", "--namespace", "--live-timeout", "--render-timeout", "--output"];
             assert!(
                 short.contains(flag.as_str()) || refinements.contains(&flag.as_str()),
                 "{command} -h does not show {flag}"

@@ -703,7 +703,7 @@ fn keeps_a_required_upgrade_target() {
     assert!(!text.contains("can be removed now"), "{text}");
     for output in [
         "removing it would make maintenance fail for `garden-x/new`.",
-        "1. First add a version to upgrade to (`cpcap add`). Then: remove version `1592.8.0`",
+        "1. First add a version to upgrade to. Then: remove version `1592.8.0`",
         "no upgrade path for gardenlinux 1592.3.0",
         "default image: gardenlinux 1592.8.0 → gardenlinux 1443.20.0",
         "maintenance no longer updates Shoots from image version gardenlinux 1592.3.0 to 1592.8.0",

@@ -75,9 +75,8 @@ fn every_table_fits_the_terminal() {
             let ran = table(Some(width), path, args);
             assert_eq!(ran.exit.code(), 0, "{name}");
             if *path == NAMES {
-                // This profile has a variant version.
-                assert_eq!(ran.stderr.lines().count(), 1, "{}", ran.stderr);
-                assert!(ran.stderr.starts_with("cpcap: note: `cpcap migrate"), "{}", ran.stderr);
+                // This profile has a variant version, but an export cannot be migrated.
+                assert_eq!(ran.stderr, "");
             } else {
                 super::match_::assert_only_profile_errors(&ran.stderr);
             }

@@ -225,7 +225,7 @@ fn collapsed_list(summary: &str, lines: &[String]) -> Markup {
 
 fn entry_class(entry: &ReportEntry, section_class: &'static str) -> &'static str {
     match entry.marker {
-        EntryMarker::Failure => "wrong",
+        EntryMarker::Failure | EntryMarker::Missing => "wrong",
         EntryMarker::Unknown => "gap",
         _ => section_class,
     }

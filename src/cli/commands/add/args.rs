@@ -113,7 +113,7 @@ pub(in crate::cli) struct AddArgs {
     /// Output format.
     #[arg(long, short = 'f', value_enum, value_name = "FORMAT[=FILE]", value_parser = parse_format::<AddFormat>(), default_value_t, help_heading = "Output")]
     pub format: AddFormat,
-    /// List every new machine type, and do not truncate the review of the edit.
+    /// List every new machine type, and show the whole review.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]

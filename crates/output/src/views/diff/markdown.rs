@@ -162,7 +162,7 @@ fn format_entry(entry: &ReportEntry, is_table: bool) -> String {
         return format!("| {} |\n", join_lines(&lines));
     }
     let icon = match entry.marker {
-        EntryMarker::Failure => "❌ ",
+        EntryMarker::Failure | EntryMarker::Missing => "❌ ",
         EntryMarker::Warning => "⚠️ ",
         EntryMarker::Unknown => "❔ ",
         _ => "",

@@ -74,7 +74,10 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             let mut entry =
                 describe_risks(context, category, &risks).failing(fails.contains(&true));
             if is_gap {
-                entry.marker = EntryMarker::Unknown;
+                entry.marker = match category {
+                    Category::Unknown => EntryMarker::Missing,
+                    _ => EntryMarker::Unknown,
+                };
             }
             entries.push(entry);
         }

@@ -23,8 +23,8 @@ impl ReportStatus {
         match self {
             Self::Passed => "✓",
             Self::Risky => "!",
-            Self::Unknown | Self::Incomplete => "?",
-            Self::Failed => "✗",
+            Self::Unknown => "?",
+            Self::Incomplete | Self::Failed => "✗",
         }
     }
 
@@ -54,6 +54,8 @@ impl From<Verdict> for ReportStatus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryMarker {
     Failure,
+    /// The result depends on input that is missing, which fails the run.
+    Missing,
     Warning,
     Unknown,
     Note,
@@ -67,7 +69,7 @@ pub enum EntryMarker {
 impl EntryMarker {
     pub(crate) fn symbol(self) -> &'static str {
         match self {
-            Self::Failure => "✗",
+            Self::Failure | Self::Missing => "✗",
             Self::Warning => "!",
             Self::Unknown => "?",
             Self::Note => "•",
@@ -85,7 +87,7 @@ pub(crate) fn section_heading(section: Category) -> &'static str {
         Category::Error => "Errors",
         Category::Risk => "Risks to running Shoots",
         Category::Denied => "Denied by --deny-impact",
-        Category::Unknown => "Could not be checked",
+        Category::Unknown => "Missing input",
         Category::NotApplied => "Not applied",
         Category::Gap => "Not checked",
         Category::Blocker => "Existing errors that block the deployment",
@@ -113,7 +115,8 @@ pub(super) fn default_marker(section: Category) -> EntryMarker {
             EntryMarker::Warning
         }
         Category::NotApplied | Category::Blocker => EntryMarker::Warning,
-        Category::Unknown | Category::Gap => EntryMarker::Unknown,
+        Category::Unknown => EntryMarker::Missing,
+        Category::Gap => EntryMarker::Unknown,
         Category::Nodes | Category::Unanalyzed | Category::Routine => EntryMarker::Changed,
         Category::Advice | Category::Existing | Category::Note => EntryMarker::Note,
     }
