@@ -410,10 +410,15 @@ fn limit_candidates<'a>(
     text: &str,
     names: impl IntoIterator<Item = &'a str>,
 ) -> impl Iterator<Item = &'a str> {
+    search_candidates(text, names).take(MAX_CANDIDATES)
+}
+
+fn search_candidates<'a>(
+    text: &str,
+    names: impl IntoIterator<Item = &'a str>,
+) -> impl Iterator<Item = &'a str> {
     let names = names.into_iter().take(MAX_SEARCHED_NAMES);
-    names
-        .filter(|name| !name.is_empty() && spelling::is_worth_measuring(text, name))
-        .take(MAX_CANDIDATES)
+    spelling::filter_similar(text, names.filter(|name| !name.is_empty()))
 }
 
 /// Returns the most similar candidate only if it is unambiguous, and therefore usable in a fix.
@@ -430,7 +435,9 @@ pub fn closest_unused_match<'a>(
     candidates: impl IntoIterator<Item = &'a str>,
     beside: impl Fn(&str) -> bool,
 ) -> Option<&'a str> {
-    unique_closest_match(text, candidates.into_iter().filter(|candidate| !beside(candidate)))
+    // `beside` may scan its list, so it is asked only about similar names.
+    let unused = search_candidates(text, candidates).filter(|candidate| !beside(candidate));
+    spelling::unique_closest_match(text, unused.take(MAX_CANDIDATES))
 }
 
 /// Returns the names that occur in several files, and so need a file name to disambiguate them.

@@ -49,61 +49,114 @@ pub fn list_nearest<'a>(text: &str, candidates: impl IntoIterator<Item = &'a str
     nearest
 }
 
-/// Rules out most candidates without computing an edit distance.
-pub fn is_worth_measuring(text: &str, candidate: &str) -> bool {
-    candidate != text && may_be_near(text, candidate) && same_numbers(text, candidate)
+/// Keeps the candidates for which an edit distance is worth computing, which rules out most.
+pub fn filter_similar<'a>(
+    text: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> impl Iterator<Item = &'a str> {
+    let outline = Outline::new(text);
+    let is_word = text.starts_with(|first: char| first.is_alphabetic());
+    candidates.into_iter().filter(move |candidate| {
+        let outlines = outline.zip(Outline::new(candidate));
+        outlines.is_some_and(|(outline, other)| {
+            // `m5.large` is not a typo of `m6.large`. Transposed digits within a word are allowed.
+            let has_same_numbers = outline.digits == 0
+                || other.digits == 0
+                || outline.digits == other.digits
+                    && (is_word || list_digits(text).eq(list_digits(candidate)));
+            has_same_numbers && outline.may_be_near(other) && *candidate != text
+        })
+    })
 }
 
-/// The candidates that a typo could explain, with their edit distances.
+fn list_digits(text: &str) -> impl Iterator<Item = u8> {
+    text.bytes().filter(u8::is_ascii_digit)
+}
+
+/// What one pass over a name says about it.
+#[derive(Clone, Copy)]
+struct Outline {
+    characters: usize,
+    /// A bit for each letter, whatever its case. `None` unless the name is ASCII.
+    letters: Option<u32>,
+    /// How often each digit occurs, in [`Self::DIGIT_BITS`] bits.
+    digits: u128,
+}
+
+impl Outline {
+    /// Enough to count to [`MAX_BYTES`].
+    const DIGIT_BITS: u8 = 10;
+
+    /// Returns `None` for a text that is too long to compare.
+    fn new(name: &str) -> Option<Self> {
+        if name.len() > MAX_BYTES {
+            return None;
+        }
+        let mut letters = 0;
+        let mut digits = 0;
+        for byte in name.bytes() {
+            letters |= 1 << (byte % 32);
+            if byte.is_ascii_digit() {
+                digits += 1 << ((byte - b'0') * Self::DIGIT_BITS);
+            }
+        }
+        Some(if name.is_ascii() {
+            Self { characters: name.len(), letters: Some(letters), digits }
+        } else {
+            Self { characters: name.chars().count(), letters: None, digits }
+        })
+    }
+
+    /// Tests a lower bound on the edit distance: the difference in length, or the missing letters.
+    fn may_be_near(self, candidate: Self) -> bool {
+        let letters = self.letters.zip(candidate.letters);
+        let missing = letters.map_or(0, |(own, other)| (other & !own).count_ones() as usize);
+        let distance = self.characters.abs_diff(candidate.characters).max(missing);
+        distance * 3 <= candidate.characters.max(3)
+    }
+}
+
+/// The candidates that a typo could explain, with their edit distances. One that is farther than
+/// an earlier one is left out.
 fn measure_candidates<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> impl Iterator<Item = (usize, &'a str)> {
     let lower = text.to_lowercase();
-    candidates
-        .into_iter()
-        .filter(move |candidate| is_worth_measuring(text, candidate))
-        .map(move |candidate| {
-            let other = candidate.to_lowercase();
-            (strsim::damerau_levenshtein(&lower, &other), candidate)
-        })
+    let mut least = MAX_DISTANCE;
+    filter_similar(text, candidates).filter_map(move |candidate| {
         // A third of the letters may differ: `machineTypos` is near `machineTypes`, `foo` is near
         // nothing.
-        .filter(|(distance, candidate)| {
-            *distance <= MAX_DISTANCE && *distance * 3 <= candidate.chars().count().max(3)
-        })
-}
-
-/// Whether two names contain the same numbers, or one has none. `m5.large` is not a typo of
-/// `m6.large`. Transposed digits within a word are allowed.
-fn same_numbers(a: &str, b: &str) -> bool {
-    let is_word = a.starts_with(|first: char| first.is_alphabetic());
-    let digits = |text: &str| {
-        let mut digits: Vec<char> = text.chars().filter(char::is_ascii_digit).collect();
-        if is_word {
-            digits.sort_unstable();
+        let limit = least.min(candidate.chars().count().max(3) / 3);
+        if count_unmatched_letters(text, candidate) > limit {
+            return None;
         }
-        digits
-    };
-    let a = digits(a);
-    let b = digits(b);
-    a == b || a.is_empty() || b.is_empty()
+        let distance = strsim::damerau_levenshtein(&lower, &candidate.to_lowercase());
+        (distance <= limit).then(|| {
+            least = distance;
+            (distance, candidate)
+        })
+    })
 }
 
-/// Tests a cheap lower bound on the edit distance: the difference in length, or the missing letters.
-fn may_be_near(text: &str, candidate: &str) -> bool {
-    if text.len().max(candidate.len()) > MAX_BYTES {
-        return false;
+/// A lower bound on the edit distance, because each edit matches at most one more letter.
+fn count_unmatched_letters(text: &str, candidate: &str) -> usize {
+    if !text.is_ascii() || !candidate.is_ascii() {
+        return 0;
     }
-    let a = text.chars().count();
-    let b = candidate.chars().count();
-    let letters = |name: &str| name.bytes().fold(0_u32, |set, byte| set | 1 << (byte % 32));
-    let missing = if text.is_ascii() && candidate.is_ascii() {
-        (letters(candidate) & !letters(text)).count_ones() as usize
-    } else {
-        0
-    };
-    a.abs_diff(b).max(missing) * 3 <= b.max(3)
+    let mut available = [0_u16; 32];
+    for byte in text.bytes() {
+        available[usize::from(byte % 32)] += 1;
+    }
+    let mut matched = 0;
+    for byte in candidate.bytes() {
+        let count = &mut available[usize::from(byte % 32)];
+        if *count > 0 {
+            *count -= 1;
+            matched += 1;
+        }
+    }
+    text.len().max(candidate.len()) - matched
 }
 
 /// Whether two names differ only in case, or by one inserted, deleted, replaced or transposed
@@ -111,6 +164,7 @@ fn may_be_near(text: &str, candidate: &str) -> bool {
 pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
     a.len().abs_diff(b.len()) <= 4
         && a.len() <= MAX_BYTES
+        && count_unmatched_letters(a, b) <= 1
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
@@ -179,6 +233,9 @@ pub fn classify_typo(name: &str, intended: &str) -> Option<Typo> {
 /// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
 pub fn is_location_typo(name: &str, region: &str) -> bool {
+    if !differs_by_one_typo(name, region) {
+        return false;
+    }
     let name = name.to_lowercase();
     let region = region.to_lowercase();
     let parts = |text: &str, belongs: fn(char) -> bool| -> Vec<String> {
@@ -193,9 +250,7 @@ pub fn is_location_typo(name: &str, region: &str) -> bool {
     };
     let same_words = words.concat() == others.concat()
         || words.len() == others.len() && words.iter().zip(&others).all(long);
-    differs_by_one_typo(&name, &region)
-        && same_words
-        && parts(&name, char::is_numeric) == parts(&region, char::is_numeric)
+    same_words && parts(&name, char::is_numeric) == parts(&region, char::is_numeric)
 }
 
 /// Returns the parts of a name that are long enough to be words.
@@ -206,6 +261,20 @@ pub(crate) fn split_words(name: &str) -> impl Iterator<Item = &str> {
 #[cfg(test)]
 mod tests {
     use super::{Typo, WordIndex, classify_typo, is_location_typo, near, unique_closest_match};
+
+    #[test]
+    fn the_lower_bound_never_exceeds_the_edit_distance() {
+        let names =
+            ["", "m5.large", "M5.LARGE", "m5.lrage", "m5n.xlarge", "aab", "aba", "bbb", "größe"];
+        for text in names {
+            for candidate in names {
+                let distance =
+                    strsim::damerau_levenshtein(&text.to_lowercase(), &candidate.to_lowercase());
+                assert!(super::count_unmatched_letters(text, candidate) <= distance);
+            }
+        }
+        assert_eq!(super::count_unmatched_letters("m5.large", "m5n.xlarge"), 2);
+    }
 
     #[test]
     fn a_word_is_known_only_from_a_third_name() {
