@@ -23,4 +23,12 @@ impl UnknownValues for ManifestGaps<'_> {
     fn touches(&self, path: &FieldPath) -> bool {
         self.covers(path) || self.0.hides(path) || self.1.has_below(path.steps())
     }
+
+    fn list_paths(&self) -> Vec<&FieldPath> {
+        static WHOLE: FieldPath = FieldPath::ROOT;
+        if self.0.covers(&WHOLE) {
+            return vec![&WHOLE];
+        }
+        self.0.values().chain(self.1.paths()).filter(|path| !path.is_root()).collect()
+    }
 }

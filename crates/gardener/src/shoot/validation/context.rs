@@ -11,7 +11,8 @@ use cpcap_base::release::Behavior;
 use cpcap_base::revisions::Revisions;
 
 use super::cidr::CidrField;
-use super::field::{ShootField, UnknownValues, ViolationCollector};
+use super::field::{ShootField, ViolationCollector};
+use super::unknown_values::UnknownValues;
 use super::version::VersionGuard;
 use crate::field_support::FieldClassifier;
 use crate::provider::shoots::ShootWebhook;

@@ -19,16 +19,9 @@ use cpcap_base::secrets::{ManifestText, ValueContext};
 use cpcap_base::yaml::{NodeId, NodeValue};
 use serde_json::Value as Json;
 
+use super::unknown_values::{UnknownTree, UnknownValues};
 use super::violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 use crate::field_support::{FieldClassifier, FieldSupport, UnknownField};
-
-/// Identifies the values of a manifest that could not be read.
-pub trait UnknownValues {
-    /// Whether the value at `path`, or one of its ancestors, is unknown.
-    fn covers(&self, path: &FieldPath) -> bool;
-    /// Whether any part of the value at `path` is unknown.
-    fn touches(&self, path: &FieldPath) -> bool;
-}
 
 #[derive(Clone, Copy)]
 enum TrailStep {
@@ -46,6 +39,7 @@ pub(super) struct ViolationCollector<'a> {
     trail: RefCell<Vec<(usize, TrailStep)>>,
     violations: RefCell<Vec<Violation>>,
     unknown: Revisions<Option<&'a dyn UnknownValues>>,
+    unknown_trees: Revisions<Option<UnknownTree<'a>>>,
     /// Whether the current check has read an unknown value.
     uncertain: Cell<bool>,
     phase: Cell<ValidationPhase>,
@@ -69,6 +63,7 @@ impl<'a> ViolationCollector<'a> {
             trail: RefCell::new(Vec::with_capacity(256)),
             violations: RefCell::default(),
             unknown,
+            unknown_trees: unknown.map(|values| values.map(UnknownTree::new)),
             uncertain: Cell::new(false),
             phase: Cell::new(ValidationPhase::Static),
             phase_failed: Cell::new(false),
@@ -88,7 +83,9 @@ impl<'a> ViolationCollector<'a> {
     }
 
     pub(crate) fn root(&'a self, cursor: Cursor<'a>, is_old: bool) -> ShootField<'a> {
-        ShootField { collector: self, cursor, step: ROOT, is_old, is_unknown: false }
+        let Revisions { old, new } = &self.unknown_trees;
+        let unknown = if is_old { old } else { new }.as_ref();
+        ShootField { collector: self, cursor, step: ROOT, is_old, is_unknown: false, unknown }
     }
 
     pub(crate) fn begin(&self, phase: ValidationPhase) {
@@ -192,6 +189,8 @@ pub(super) struct ShootField<'a> {
     step: usize,
     is_old: bool,
     is_unknown: bool,
+    /// `None` if all of this field is known.
+    unknown: Option<&'a UnknownTree<'a>>,
 }
 
 impl<'a> ShootField<'a> {
@@ -201,15 +200,27 @@ impl<'a> ShootField<'a> {
         let mut child = Self { cursor, step: trail.len(), ..*self };
         trail.push((self.step, step));
         drop(trail);
-        if let Some(unknown) = self.unknown_values() {
-            child.is_unknown = child.is_covered_by(unknown);
+        if let Some(unknown) = self.unknown {
+            child.unknown = self.follow_unknown(unknown, step);
+            child.is_unknown = child.unknown.is_some_and(|unknown| unknown.is_unknown);
         }
         child
     }
 
     #[cold]
-    fn is_covered_by(self, unknown: &dyn UnknownValues) -> bool {
-        unknown.covers(&self.path())
+    fn follow_unknown(
+        &self,
+        unknown: &'a UnknownTree<'a>,
+        step: TrailStep,
+    ) -> Option<&'a UnknownTree<'a>> {
+        match step {
+            TrailStep::Names(names) => {
+                let mut names = names.split('.').filter(|name| !name.is_empty());
+                names.try_fold(unknown, UnknownTree::field)
+            }
+            TrailStep::Index(index) => unknown.item(index),
+            TrailStep::Key(key) => unknown.field(self.cursor.tree().key(key)),
+        }
     }
 
     fn unknown_values(&self) -> Option<&'a dyn UnknownValues> {

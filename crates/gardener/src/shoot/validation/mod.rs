@@ -31,6 +31,7 @@ mod rotation;
 mod self_hosted;
 mod table;
 mod uncertain;
+mod unknown_values;
 mod update;
 mod version;
 mod violation;
@@ -45,10 +46,10 @@ pub use cleanup::{BindingSuccessor, name_migrated_binding, plan_cleanup, plan_ro
 pub use context::BindingQuota;
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub(crate) use context::{ShootRevision, ValidationRequest};
-pub use field::UnknownValues;
 pub use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
 pub use uncertain::UncertainViolation;
+pub use unknown_values::UnknownValues;
 pub use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.
