@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Compares cpcap with kubeconform, and each command at 1x and 10x the input. Runs on Linux.
 
-Builds cpcap with Cargo, and kubeconform with Go unless it is on the PATH.
+Builds the `release` profile of cpcap with Cargo, and kubeconform with Go.
 Exits with 1 if ten times the input costs any command more than 13 times the CPU time.
 """
 
 import argparse
 import os
+import re
 import shutil
 import statistics
 import subprocess
@@ -19,6 +20,13 @@ import inputs
 
 ROOT = Path(__file__).resolve().parent.parent
 GROWTH_LIMIT = 13
+# Half of the machine types are Arm ones, so the names of Intel types give many warnings.
+INTEL_NAMES = (r"\bm(\d+)\.large", r"m6i.\1xlarge")
+SHOOT_ERRORS = {
+    "an unknown Kubernetes version": (r'(?m)^    version: "1.33.9"', '    version: "1.33.99"'),
+    "an unknown machine type": (r"type: m(\d)\.large", r"type: m\1z.large"),
+    "a misspelled field": (r"(?m)^  region:", "  regoin:"),
+}
 CONTEXT = "--with project.yaml --with shoots.yaml"
 GROWTH_COMMANDS = [
     "lint .",
@@ -88,13 +96,22 @@ def commit_and_change(directory: Path, profile: str) -> None:
     inputs.add_patch_release(directory / profile)
 
 
-def find_kubeconform() -> Path:
-    if found := shutil.which("kubeconform"):
-        return Path(found)
+def install_kubeconform() -> Path:
     directory = ROOT / "target/tools/bin"
-    module = "github.com/yannh/kubeconform/cmd/kubeconform@v0.7.0"
+    module = "github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0"
     subprocess.run(["go", "install", module], env=os.environ | {"GOBIN": str(directory)}, check=True)
     return directory / "kubeconform"
+
+
+def write_variant(original: Path, copy: Path, pattern: str, replacement: str) -> Path:
+    """Copies a manifest or a directory of them, and replaces a regular expression in each."""
+    files = {original: copy}
+    if original.is_dir():
+        copy.mkdir()
+        files = {path: copy / path.name for path in original.glob("*.yaml")}
+    for source, target in files.items():
+        target.write_text(re.sub(pattern, replacement, source.read_text()))
+    return copy
 
 
 def print_comparisons(cpcap: Path, other: Path | None, work: Path, runs: int) -> None:
@@ -103,13 +120,22 @@ def print_comparisons(cpcap: Path, other: Path | None, work: Path, runs: int) ->
     inputs.write_landscape(landscape)
     commit_and_change(landscape, "profile-0.yaml")
     shutil.copytree(ROOT / "docs/schemas", work / "schemas")
-    kubeconform, schemas = find_kubeconform(), "-schema-location schemas/{{.ResourceKind}}.schema.json"
+    kubeconform, schemas = install_kubeconform(), "-schema-location schemas/{{.ResourceKind}}.schema.json"
     lint_profile, lint_landscape = Command(cpcap, "lint profile.yaml", work), Command(cpcap, "lint .", landscape)
     pairs = {
         "kubeconform / `lint`, large profile": (Command(kubeconform, f"{schemas} profile.yaml", work), lint_profile),
         "kubeconform / `lint`, landscape": (Command(kubeconform, f"{schemas} landscape", work), lint_landscape),
         "`check` / `lint`, landscape": (Command(cpcap, "check --base main", landscape), lint_landscape),
     }
+    for name, path in {"large profile": "profile.yaml", "landscape": "landscape"}.items():
+        copy = write_variant(work / path, work / f"warnings-{path}", *INTEL_NAMES)
+        pairs[f"kubeconform / `lint`, {name} with warnings"] = (
+            Command(kubeconform, f"{schemas} {copy.name}", work),
+            Command(cpcap, f"lint {copy.name}", work),
+        )
+    for number, (name, (pattern, replacement)) in enumerate(SHOOT_ERRORS.items()):
+        copy = write_variant(landscape, work / f"errors-{number}", pattern, replacement)
+        pairs[f"`lint` with {name} in each Shoot / `lint`"] = (Command(cpcap, "lint .", copy), lint_landscape)
     if other:
         for command in (lint_profile, lint_landscape, Command(cpcap, "diff --git main", landscape)):
             pairs[f"`{command.arguments}` / other build"] = (
@@ -157,8 +183,8 @@ def main() -> int:
     parser.add_argument("--no-growth", action="store_true", help="skip the measurement of growth")
     options = parser.parse_args()
     if not options.binary:
-        subprocess.run(["cargo", "build", "--locked", "--profile=dist", "--target-dir=target"], cwd=ROOT, check=True)
-    cpcap = (options.binary or ROOT / "target/dist/cpcap").resolve()
+        subprocess.run(["cargo", "build", "--locked", "--release", "--target-dir=target"], cwd=ROOT, check=True)
+    cpcap = (options.binary or ROOT / "target/release/cpcap").resolve()
     with tempfile.TemporaryDirectory() as work:
         print_comparisons(cpcap, options.against and options.against.resolve(), Path(work), options.runs)
         if options.no_growth:
