@@ -12,6 +12,12 @@ pub fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
         && patterns.matched_path_or_any_parents(&path, path.is_dir()).is_ignore()
 }
 
+/// Like [`matches_patterns`] for the normalized path of a file, without asking the file system.
+pub fn matches_file(patterns: &Gitignore, path: &Path) -> bool {
+    path.starts_with(patterns.path())
+        && patterns.matched_path_or_any_parents(path, false).is_ignore()
+}
+
 /// Returns the root of the git checkout that contains `directory`.
 pub fn find_checkout_root(directory: &Path) -> Option<&Path> {
     directory.ancestors().find(|path| path.join(".git").exists())

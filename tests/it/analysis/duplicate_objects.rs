@@ -301,8 +301,7 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
                 let output = format!("{}{}", ran.stdout, ran.stderr);
                 let is_reported = match line[0] {
                     "diff" => {
-                        ran.stdout.contains("Missing input")
-                            || output.contains("cannot be read")
+                        ran.stdout.contains("Missing input") || output.contains("cannot be read")
                     }
                     _ => ran.exit == Exit::Failure,
                 };

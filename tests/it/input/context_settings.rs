@@ -36,8 +36,11 @@ const EXCLUDE: &[&[&str]] = &[
     &["diff", "old", "new"],
 ];
 
-fn exit_and_output(ran: &Ran) -> (u8, &str, &str) {
-    (ran.exit.code(), &ran.stdout, &ran.stderr)
+/// Leaves out the flags that an advised command repeats.
+fn exit_and_output(ran: &Ran) -> (u8, String, String) {
+    let flags = regex::Regex::new(r" --(with|config) [^ `]+| --no-config").unwrap();
+    let remove_flags = |text: &str| flags.replace_all(text, "").into_owned();
+    (ran.exit.code(), remove_flags(&ran.stdout), remove_flags(&ran.stderr))
 }
 
 #[test]

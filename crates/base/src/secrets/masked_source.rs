@@ -9,7 +9,7 @@ use memchr::memmem;
 use super::forms::{is_harmless, is_plain_name};
 use super::spans::merge;
 use super::template_code::list_code;
-use super::unknown_values::{FileKind, find_unknown_values, subtract_ranges};
+use super::unknown_values::{FileKind, UnknownValueFinder, subtract_ranges};
 use super::{HIDDEN, SecretSpans};
 use crate::model::schema::resembles_field;
 use crate::source::{Source, Span};
@@ -20,6 +20,7 @@ pub struct MaskedSource<'s> {
     kind: FileKind,
     known: KnownSecrets,
     sections: Vec<Section>,
+    finder: UnknownValueFinder<'s>,
     /// By the start of their line, which can be a whole JSON file.
     unknown_values: HashMap<usize, Vec<Range<usize>>>,
 }
@@ -41,7 +42,8 @@ impl<'s> MaskedSource<'s> {
             sections.push(Section { range: start..end, secrets: None });
             start = end;
         }
-        Self { source, kind, known, sections, unknown_values: HashMap::new() }
+        let finder = UnknownValueFinder::new(text, kind);
+        Self { source, kind, known, sections, finder, unknown_values: HashMap::new() }
     }
 
     /// Lists the ranges to hide in a line, in order. `marked` has the subjects of a finding.
@@ -69,7 +71,7 @@ impl<'s> MaskedSource<'s> {
     /// Lists the values of a line that are shown only if they are marked.
     pub fn list_unknown_values(&mut self, line: Range<usize>) -> &[Range<usize>] {
         let values = self.unknown_values.entry(line.start);
-        values.or_insert_with(|| find_unknown_values(self.source.text(), line, self.kind))
+        values.or_insert_with(|| self.finder.find(line))
     }
 
     fn find_unmarked_values(&mut self, line: Range<usize>, marked: &[Span]) -> Vec<Range<usize>> {
@@ -131,10 +133,15 @@ impl<'s> MaskedSource<'s> {
         let content = text.get(line.clone()).unwrap_or_default();
         let start = line.start + content.len() - content.trim_start_matches(' ').len();
         let found = secrets.list_within(start - range.start..line.end - range.start);
-        let found = found.map(|secret| secret.start + range.start..secret.end + range.start);
+        let found: Vec<_> =
+            found.map(|secret| secret.start + range.start..secret.end + range.start).collect();
+        // The line can be a whole JSON file.
+        if found.is_empty() {
+            return found;
+        }
         let code = list_code(content).into_iter();
         let code: Vec<_> =
             code.map(|code| code.start + line.start..code.end + line.start).collect();
-        subtract_ranges(found.collect(), &code)
+        subtract_ranges(found, &code)
     }
 }

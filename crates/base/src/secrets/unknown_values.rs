@@ -1,7 +1,7 @@
 //! Finds the values in a line that there is no reason to show, unless a finding marks them.
 
-use std::cell::OnceCell;
-use std::collections::HashSet;
+use std::cell::{OnceCell, RefCell};
+use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
 use super::forms::{find_generated_words, is_harmless};
@@ -50,29 +50,82 @@ fn mentions_gardener(text: &str) -> bool {
 
 /// Lists the ranges to hide in `text[line]`, which has no line break.
 pub fn find_unknown_values(text: &str, line: Range<usize>, kind: FileKind) -> Vec<Range<usize>> {
-    let content = text.get(line.clone()).unwrap_or_default();
-    if kind == FileKind::Known || content.starts_with("---") {
-        return Vec::new();
+    UnknownValueFinder::new(text, kind).find(line)
+}
+
+/// Like [`find_unknown_values`], for many lines of one text.
+pub(super) struct UnknownValueFinder<'t> {
+    text: &'t str,
+    kind: FileKind,
+    /// For each column, the starts of the lines that the last search for an enclosing key passed.
+    /// Without it, each entry of a long list would pass all earlier ones.
+    searches: RefCell<HashMap<usize, Range<usize>>>,
+}
+
+impl<'t> UnknownValueFinder<'t> {
+    pub(super) fn new(text: &'t str, kind: FileKind) -> Self {
+        Self { text, kind, searches: RefCell::default() }
     }
-    let split = SplitLine::new(content);
-    let reader =
-        LineReader { text, line: line.clone(), split: &split, kind, anchors: OnceCell::new() };
-    let hidden = split.values.iter().filter(|value| !reader.is_shown(value));
-    let mut ranges: Vec<_> = hidden.map(|value| value.range.clone()).collect();
-    let comment = &content[split.comment..];
-    let words = comment.trim_start_matches(['#', ' ']);
-    let start = content.len() - words.len();
-    // A suppression is no value.
-    if !words.starts_with("cpcap") && (!ranges.is_empty() || reader.hides_comment(words)) {
-        ranges.push(start..content.len());
-    } else if kind == FileKind::Other {
-        ranges.extend(find_generated_words(words).map(|word| start + word.start..start + word.end));
+
+    pub(super) fn find(&self, line: Range<usize>) -> Vec<Range<usize>> {
+        let Self { text, kind, .. } = *self;
+        let content = text.get(line.clone()).unwrap_or_default();
+        if kind == FileKind::Known || content.starts_with("---") {
+            return Vec::new();
+        }
+        let split = SplitLine::new(content);
+        let reader = LineReader {
+            finder: self,
+            text,
+            line: line.clone(),
+            split: &split,
+            kind,
+            anchors: OnceCell::new(),
+        };
+        let hidden = split.values.iter().filter(|value| !reader.is_shown(value));
+        let mut ranges: Vec<_> = hidden.map(|value| value.range.clone()).collect();
+        let comment = &content[split.comment..];
+        let words = comment.trim_start_matches(['#', ' ']);
+        let start = content.len() - words.len();
+        // A suppression is no value.
+        if !words.starts_with("cpcap") && (!ranges.is_empty() || reader.hides_comment(words)) {
+            ranges.push(start..content.len());
+        } else if kind == FileKind::Other {
+            ranges.extend(
+                find_generated_words(words).map(|word| start + word.start..start + word.end),
+            );
+        }
+        let ranges = subtract_ranges(ranges, &list_code(content));
+        let ranges = ranges.into_iter().filter(|range| {
+            content.get(range.clone()).is_none_or(|part| part.contains(char::is_alphanumeric))
+        });
+        ranges.map(|range| line.start + range.start..line.start + range.end).collect()
     }
-    let ranges = subtract_ranges(ranges, &list_code(content));
-    let ranges = ranges.into_iter().filter(|range| {
-        content.get(range.clone()).is_none_or(|part| part.contains(char::is_alphanumeric))
-    });
-    ranges.map(|range| line.start + range.start..line.start + range.end).collect()
+
+    /// Returns the nearest line above `start` that has a key left of `column`, with its start.
+    fn find_enclosing_line(&self, start: usize, column: usize) -> Option<(usize, SplitLine<'t>)> {
+        let mut searches = self.searches.borrow_mut();
+        let passed = searches.entry(column).or_default();
+        let mut end = start;
+        let found = loop {
+            if passed.contains(&end) {
+                end = passed.start;
+            }
+            let Some(length) = end.checked_sub(1) else { break None };
+            let above = &self.text[..length];
+            let next = memchr::memrchr(b'\n', above.as_bytes()).map_or(0, |offset| offset + 1);
+            let line = above[next..].trim_end();
+            if measure_column(line) < column
+                && let split = SplitLine::new(line)
+                && split.key.is_some()
+            {
+                break Some((next, split));
+            }
+            end = next;
+        };
+        *passed = end..start + 1;
+        found
+    }
 }
 
 /// Removes the bytes in `removed` from `ranges`.
@@ -90,6 +143,7 @@ pub(super) fn subtract_ranges(
 }
 
 struct LineReader<'t> {
+    finder: &'t UnknownValueFinder<'t>,
     text: &'t str,
     line: Range<usize>,
     split: &'t SplitLine<'t>,
@@ -116,7 +170,7 @@ impl<'t> LineReader<'t> {
             return is_known_field(value.keys.iter().copied());
         }
         let inner = value.keys.len().saturating_sub(usize::from(self.split.key.is_some()));
-        let enclosing = EnclosingKeys::new(self.text, self.line.start, self.split);
+        let enclosing = EnclosingKeys::new(self.finder, self.line.start, self.split);
         let mut keys = value.keys[..inner].iter().copied().chain(enclosing);
         if is_known_field(keys.clone()) {
             return true;
@@ -166,7 +220,7 @@ impl<'t> LineReader<'t> {
 /// asked to, because the key of a long list is far away.
 #[derive(Clone)]
 struct EnclosingKeys<'t> {
-    text: &'t str,
+    finder: &'t UnknownValueFinder<'t>,
     /// The start of the line that was read last.
     start: usize,
     column: usize,
@@ -175,8 +229,8 @@ struct EnclosingKeys<'t> {
 }
 
 impl<'t> EnclosingKeys<'t> {
-    fn new(text: &'t str, start: usize, line: &SplitLine<'t>) -> Self {
-        let mut keys = Self { text, start, column: line.column, pending: Vec::new() };
+    fn new(finder: &'t UnknownValueFinder<'t>, start: usize, line: &SplitLine<'t>) -> Self {
+        let mut keys = Self { finder, start, column: line.column, pending: Vec::new() };
         if let Some(key) = line.key {
             keys.push(key);
         }
@@ -197,7 +251,7 @@ impl<'t> EnclosingKeys<'t> {
     }
 
     fn find_pointer(&self) -> Option<&'t str> {
-        let mut below = self.text[self.start..].lines();
+        let mut below = self.finder.text[self.start..].lines();
         let own = below.next()?;
         let is_inside = |line: &&str| measure_column(line) >= self.column;
         let starts_item = |line: &str| {
@@ -205,7 +259,7 @@ impl<'t> EnclosingKeys<'t> {
         };
         let mut lines = Vec::new();
         if !starts_item(own) {
-            for line in self.text[..self.start].lines().rev().take_while(is_inside) {
+            for line in self.finder.text[..self.start].lines().rev().take_while(is_inside) {
                 lines.push(line);
                 if starts_item(line) {
                     break;
@@ -228,18 +282,11 @@ impl<'t> Iterator for EnclosingKeys<'t> {
     type Item = &'t str;
 
     fn next(&mut self) -> Option<&'t str> {
-        while self.pending.is_empty() && self.start > 0 && self.column > 0 {
-            let above = &self.text[..self.start - 1];
-            self.start = memchr::memrchr(b'\n', above.as_bytes()).map_or(0, |end| end + 1);
-            let line = above[self.start..].trim_end();
-            if measure_column(line) >= self.column {
-                continue;
-            }
-            let split = SplitLine::new(line);
-            if let Some(key) = split.key {
-                self.column = split.column;
-                self.push(key);
-            }
+        while self.pending.is_empty() && self.column > 0 {
+            let (start, split) = self.finder.find_enclosing_line(self.start, self.column)?;
+            self.start = start;
+            self.column = split.column;
+            self.push(split.key?);
         }
         self.pending.pop()
     }

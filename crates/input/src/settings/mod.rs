@@ -5,6 +5,7 @@ pub(crate) mod fields;
 mod paths;
 pub mod server;
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
@@ -17,7 +18,9 @@ use cpcap_base::finding::Severity;
 use cpcap_base::model::cursor::Spanned;
 use cpcap_base::source::{FileId, LineColumn, Place, Sources, Span};
 use cpcap_host::disk::reject_special_file;
-use cpcap_host::paths::{matches_patterns, normalize_path, resolve_argument};
+use cpcap_host::paths::{
+    identify_path, matches_file, matches_patterns, normalize_path, resolve_argument,
+};
 use cpcap_host::{CliError, CliResult, Io};
 use cpcap_linter::lint;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -231,12 +234,14 @@ pub fn build_rule_selection(
     let mut layers = Vec::new();
     if let Some(config) = config {
         layers.push(build_layer(&config.file.rules, None));
+        let paths = LazyCell::new(|| {
+            let locate = |input: &InputFile| identify_path(cwd, sources.get(input.file).name());
+            Vec::from_iter(inputs.iter().map(|input| (input.file, locate(input))))
+        });
         for path_override in &config.file.overrides {
             let patterns = compile_patterns(&config.dir, &path_override.paths);
-            let is_matched = |input: &&InputFile| {
-                matches_patterns(&patterns, &resolve_argument(cwd, sources.get(input.file).name()))
-            };
-            let files = inputs.iter().filter(is_matched).map(|input| input.file);
+            let matched = paths.iter().filter(|(_, path)| matches_file(&patterns, path));
+            let files = matched.map(|(file, _)| *file);
             layers.push(build_layer(&path_override.rules, Some(files.collect())));
         }
     }

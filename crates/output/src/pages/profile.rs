@@ -73,12 +73,15 @@ impl<'f> ProfilePageOptions<'f> {
     }
 }
 
+/// A table with its cells, or the reason why the page lacks it.
+type DrawnTable<'t> = Result<(ProfileTable<'t>, Sheet), TableFailure>;
+
 /// The tables of one profile.
 pub struct ProfilePage<'t> {
     name: String,
     pub kinship: Kinship<'t>,
     place: String,
-    tables: Vec<(TableKind, Result<(ProfileTable<'t>, Sheet), TableFailure>)>,
+    tables: Vec<(TableKind, DrawnTable<'t>)>,
     data: ProfileData,
     /// The reason why there are no tables.
     error: Option<String>,

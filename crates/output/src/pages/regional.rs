@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use cpcap_base::grouping::group_by_key;
 use cpcap_base::model::cloudprofile::Region;
-use cpcap_gardener::flavor_map::RegionalOutcome;
+use cpcap_gardener::flavor_map::{MapCell, RegionalOutcome};
 use cpcap_ops::match_::MappedResult;
 
 use crate::html::ValueInterner;
@@ -21,7 +21,7 @@ pub(super) fn classify_regions(view: &MappedResult<'_>) -> Vec<usize> {
             .filter(|machine| view.map.is_admitted(&view.matcher.machines()[*machine], version))
             .filter_map(|machine| view.cell(machine, version))
             .filter(|cell| seen.insert(cell.id()));
-        for (regions, outcome) in cells.flat_map(|cell| cell.outcomes()) {
+        for (regions, outcome) in cells.flat_map(MapCell::outcomes) {
             let number = outcomes.add(match outcome {
                 RegionalOutcome::Preferred => Ok(None),
                 RegionalOutcome::Fallback(fallback) => Ok(Some(*fallback)),

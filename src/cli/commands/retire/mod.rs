@@ -262,6 +262,8 @@ impl RetireRun<'_, '_> {
         for warning in describe_unbootable_targets(&forecast, assessment) {
             io.complain(&warning);
         }
+        // Only JSON has the whole comparison, which each entry of a glob would repeat.
+        let assessment = assessment.filter(|_| args.format == RetireFormat::Json);
         let report = RetireReport::new(plan, forecast, assessment);
         self.notifications.add(plan, &report, &plan.projects);
         match args.format {

@@ -205,12 +205,7 @@ fn tabulate_landscape<'a>(
                     tables.push(table);
                 }
                 Err(TableFailure::Unknown(unknown)) => problems.warn_about_unknown(&unknown),
-                Err(TableFailure::Unavailable(reason)) => empty.push(format!(
-                    "nothing to show for {} `{}` in {}: {reason}",
-                    subject.name.kind.as_str(),
-                    subject.name.qualified(),
-                    subject.file
-                )),
+                Err(TableFailure::Unavailable(reason)) => empty.push(describe_empty(subject, &reason)),
             }
         }
     }
@@ -226,6 +221,11 @@ fn tabulate_landscape<'a>(
         io.complain(error);
     }
     Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
+}
+
+fn describe_empty(subject: TableSubject<'_>, reason: &str) -> String {
+    let TableSubject { name, file, .. } = subject;
+    format!("nothing to show for {} `{}` in {file}: {reason}", name.kind.as_str(), name.qualified())
 }
 
 fn print_migration_note(

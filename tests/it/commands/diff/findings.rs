@@ -43,10 +43,7 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
             ),
             "{output}"
         );
-        assert!(
-            output.contains("`--with FILE`") && output.contains("Missing input"),
-            "{output}"
-        );
+        assert!(output.contains("`--with FILE`") && output.contains("Missing input"), "{output}");
         assert!(!output.contains("Accepted") && !output.contains('✅'), "{output}");
     }
     let findings = json(SHOOT, &new, &[]);

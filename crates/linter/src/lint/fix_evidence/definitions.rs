@@ -1,8 +1,9 @@
 //! Finds where a name is defined, and whether a mistake there could hide another name.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use cpcap_analysis::Snapshot;
+use cpcap_analysis::landscape::pairing::ObjectId;
 use cpcap_analysis::landscape::{DecodedObject, Landscape};
 use cpcap_base::model::shape::ShapeKind;
 use cpcap_base::yaml::{NodeId, NodeValue, Tree};
@@ -26,6 +27,35 @@ pub(super) struct Definition<'a> {
     pub root: Option<&'a DecodedObject<'a>>,
 }
 
+/// What is known about the sections of profiles. Each is read once, however many findings ask.
+#[derive(Default)]
+pub(super) struct Sections<'a> {
+    texts: HashMap<(ObjectId<'a>, &'static str), HashSet<&'a str>>,
+    damages: HashMap<(ObjectId<'a>, &'static str), bool>,
+}
+
+impl<'a> Sections<'a> {
+    fn has_name(
+        &mut self,
+        object: &'a DecodedObject<'a>,
+        section: &'static str,
+        name: &str,
+    ) -> bool {
+        let Some(node) = object.cursor().field("spec").field(section).node() else { return false };
+        let texts = self.texts.entry((object.object_id(), section)).or_insert_with(|| {
+            let mut texts = HashSet::new();
+            collect_texts(&object.document.tree, node, &mut texts);
+            texts
+        });
+        texts.contains(name)
+    }
+
+    fn is_damaged(&mut self, profile: &'a DecodedObject<'a>, section: &'static str) -> bool {
+        let known = self.damages.entry((profile.object_id(), section));
+        *known.or_insert_with(|| is_damaged(profile, section))
+    }
+}
+
 /// Finds the definition that `item` could refer to. Returns `None` if its list is damaged: next to
 /// `nmae: n2-standard`, the name `n2d-standard` only seems to be the nearest one.
 pub(super) fn find_definition<'a>(
@@ -33,6 +63,7 @@ pub(super) fn find_definition<'a>(
     kind: NameKind,
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
+    sections: &mut Sections<'a>,
 ) -> Option<Definition<'a>> {
     let lineage = snapshot.list_lineage(item);
     if lineage.iter().any(|object| !object.document.readable()) {
@@ -44,9 +75,10 @@ pub(super) fn find_definition<'a>(
         return is_complete.then_some(Definition { object, root: None });
     }
     for section in kind.sections() {
-        if let Some(object) = lineage.iter().find(|object| has_name(object, section, name)) {
+        if let Some(object) = lineage.iter().find(|object| sections.has_name(object, section, name))
+        {
             let mut profiles = lineage.iter().filter(|object| !object.is_shoot());
-            if profiles.any(|profile| is_damaged(profile, section)) {
+            if profiles.any(|profile| sections.is_damaged(profile, section)) {
                 return None;
             }
             return Some(Definition { object, root: Some(lineage[0]) });
@@ -69,18 +101,15 @@ fn may_hide_profile(landscape: &Landscape<'_>) -> bool {
     landscape.hides_users() || landscape.items.iter().any(is_nameless)
 }
 
-fn has_name(object: &DecodedObject<'_>, section: &str, name: &str) -> bool {
-    let node = object.cursor().field("spec").field(section).node();
-    node.is_some_and(|node| contains_text(&object.document.tree, node, name))
-}
-
-fn contains_text(tree: &Tree<'_>, node: NodeId, text: &str) -> bool {
+fn collect_texts<'t>(tree: &'t Tree<'_>, node: NodeId, texts: &mut HashSet<&'t str>) {
     match tree.value(node) {
         NodeValue::Mapping => {
-            tree.entries(node).any(|entry| contains_text(tree, entry.value, text))
+            tree.entries(node).for_each(|entry| collect_texts(tree, entry.value, texts));
         }
-        NodeValue::Sequence => tree.items(node).iter().any(|item| contains_text(tree, *item, text)),
-        _ => tree.key(node) == text,
+        NodeValue::Sequence => {
+            tree.items(node).iter().for_each(|item| collect_texts(tree, *item, texts));
+        }
+        _ => texts.extend([tree.key(node)]),
     }
 }
 

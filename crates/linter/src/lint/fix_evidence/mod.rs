@@ -14,7 +14,7 @@ use cpcap_analysis::landscape::DecodedObject;
 use cpcap_base::finding::{Finding, NameCandidate};
 use cpcap_base::model::path::FieldPath;
 
-use self::definitions::{find_definition, hides_section};
+use self::definitions::{Sections, find_definition, hides_section};
 use self::kinds::NameKind;
 use self::sides::NameUses;
 use super::causes::{find_suggestion, is_structural};
@@ -30,6 +30,7 @@ pub(super) fn decide_fixes(findings: &mut [Finding], snapshot: &Snapshot<'_>) {
     }
     let candidates = findings.iter().filter_map(|finding| finding.candidate.as_deref());
     let mut uses = NameUses::count(candidates, snapshot);
+    let mut sections = Sections::default();
     for finding in findings {
         let Some(&item) = objects.get(&finding.subject_id()) else {
             continue;
@@ -37,7 +38,8 @@ pub(super) fn decide_fixes(findings: &mut [Finding], snapshot: &Snapshot<'_>) {
         if let Some(candidate) = &finding.candidate {
             // Gardener reports some references at their worker pool.
             let written = FieldPath::at(&item.document.tree, candidate.offset);
-            if is_fix(candidate, NameKind::for_field(&written), item, snapshot, &mut uses) {
+            let kind = NameKind::for_field(&written);
+            if is_fix(candidate, kind, item, snapshot, &mut uses, &mut sections) {
                 finding.fix = Some(candidate.fix.clone());
             }
         } else if is_inferred(finding) && snapshot.list_lineage(item).into_iter().any(hides_section)
@@ -54,12 +56,14 @@ fn is_fix<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     uses: &mut NameUses<'a>,
+    sections: &mut Sections<'a>,
 ) -> bool {
     // `aws` is right and `asw` is wrong, whichever of them the profile has.
     if kind.is_built_in(&candidate.defined) || kind.is_built_in(&candidate.written) {
         return kind.is_built_in(&candidate.defined);
     }
-    let Some(definition) = find_definition(&candidate.defined, kind, item, snapshot) else {
+    let Some(definition) = find_definition(&candidate.defined, kind, item, snapshot, sections)
+    else {
         return false;
     };
     // A Shoot has to use the name that the server has stored, however it is spelled.

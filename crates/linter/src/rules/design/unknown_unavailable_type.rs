@@ -1,3 +1,4 @@
+use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
 
 use cpcap_base::message::Message;
@@ -38,21 +39,20 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             ];
             for (noun, field, list, known) in lists {
                 let path = path.field(field);
+                let listed =
+                    LazyCell::new(|| BTreeSet::from_iter(list.iter().map(|name| name.value)));
                 for (index, name) in list
                     .iter()
                     .enumerate()
                     .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))
                 {
                     if reported.insert((noun, name.value)) {
-                        let unlisted = || {
-                            known
-                                .iter()
-                                .copied()
-                                .filter(|known| list.iter().all(|name| name.value != *known))
-                        };
-                        let path = path.index(index);
-                        let report = report(noun, *name, &path, *zone.name, unlisted());
-                        let intended = messages::unique_closest_match(name.value, unlisted());
+                        let intended = messages::closest_unused_match(
+                            name.value,
+                            known.iter().copied(),
+                            |near| listed.contains(near),
+                        );
+                        let report = report(noun, *name, &path.index(index), *zone.name, intended);
                         let text = view.item.text;
                         reporter.report(edit::propose_reference(report, text, *name, intended));
                     }
@@ -62,12 +62,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report<'a>(
+fn report(
     noun: &str,
     name: Spanned<&str>,
     path: &Path<'_>,
     zone: &str,
-    known: impl Iterator<Item = &'a str>,
+    intended: Option<&str>,
 ) -> FindingBuilder {
     let message = Message::new(format!(
         "zone {} marks {noun} {} as unavailable, but the profile does not list that type",
@@ -75,9 +75,8 @@ fn report<'a>(
         messages::quoted(name.value)
     ))
     .explain("If this is a typo, the real type is still offered in this zone");
-    let near = messages::unique_closest_match(name.value, known);
     FindingBuilder::new(name.span, path, message).value(name.value).help(format!(
         "{}use a {noun} listed in the profile, or remove the entry",
-        messages::did_you_mean(near)
+        messages::did_you_mean(intended)
     ))
 }

@@ -1,7 +1,5 @@
 //! Locates the flavor that lacks a region, and the misspelled entry that was meant for the region.
 
-use std::collections::HashSet;
-
 use cpcap_base::model::cursor::Spanned;
 use cpcap_base::model::path::FieldPath;
 use cpcap_base::model::spelling::{is_location_typo, near_miss};
@@ -48,13 +46,14 @@ pub(super) fn find_intended_region<'a>(
     mapping: &RegionMapping<'_>,
 ) -> Option<&'a str> {
     let name = *mapping.name;
-    let listed: HashSet<&str> = list
-        .iter()
-        .filter(|other| other.architecture() == mapping.architecture())
-        .map(|other| *other.name)
-        .collect();
+    let is_similar =
+        |region: &str| is_location_typo(name, region) || near_miss(name, [region]).is_some();
+    let is_listed = |region: &str| {
+        list.iter()
+            .any(|other| *other.name == region && other.architecture() == mapping.architecture())
+    };
     let missing: Vec<&str> =
-        view.region_names().filter(|region| !listed.contains(region)).collect();
+        view.region_names().filter(|region| is_similar(region) && !is_listed(region)).collect();
     let obvious = missing.iter().copied().find(|region| is_location_typo(name, region));
     if obvious.is_some() {
         return obvious;
