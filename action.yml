@@ -17,7 +17,7 @@ inputs:
     description: The output for the change, with one line for each line of `rendered-old`
     default: ""
   version:
-    description: The release to install, such as 2.0.0. Defaults to the action's own revision
+    description: The release to install, such as 2.1.0. Defaults to the action's own revision
     default: ""
   binary:
     description: The path of an installed cpcap, to skip the installation

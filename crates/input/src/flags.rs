@@ -47,7 +47,7 @@ pub struct InputArgs {
 /// Selects the objects that exist in the garden cluster.
 #[derive(Clone, Debug, Default, Args)]
 pub struct StoredArgs {
-    /// Read the deployed objects from a kubectl export.
+    /// Read the live objects from a kubectl export.
     ///
     /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
     /// ideally with `--show-managed-fields`, or `-` for stdin. Project members use `-n NAMESPACE`

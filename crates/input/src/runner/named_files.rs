@@ -75,7 +75,7 @@ pub(super) fn add_own_landscapes<'a>(
     {
         let name = plain.sources.get(first.file).name();
         return Err(CliError::input(format!(
-            "{name} feeds no CloudProfile, NamespacedCloudProfile or Shoot"
+            "{name} is an input of no CloudProfile, NamespacedCloudProfile or Shoot"
         )));
     }
     let mut shared =

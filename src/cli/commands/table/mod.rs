@@ -23,8 +23,8 @@ use cpcap_input::input_errors;
 use cpcap_input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
 use cpcap_ops::projects::{ProjectSummary, ShownParents};
 use cpcap_ops::table::{
-    self, FilterableNames, ProfileTable, TableFailure, TableRegion, TableRequest, TableStyle,
-    TableSubject, describe_unmatched_filters,
+    self, FilterableNames, ProfileTable, TableError, TableFailure, TableRegion, TableRequest,
+    TableStyle, TableSubject, describe_unmatched_filters,
 };
 use cpcap_output::pages::{self, PageFrame, ProfilePage};
 use cpcap_output::profile_order::order_parents_first;
@@ -205,7 +205,9 @@ fn tabulate_landscape<'a>(
                     tables.push(table);
                 }
                 Err(TableFailure::Unknown(unknown)) => problems.warn_about_unknown(&unknown),
-                Err(TableFailure::Unavailable(reason)) => empty.push(describe_empty(subject, &reason)),
+                Err(TableFailure::Unavailable(reason)) => {
+                    empty.push(describe_empty(subject, &reason))
+                }
             }
         }
     }
@@ -223,7 +225,7 @@ fn tabulate_landscape<'a>(
     Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
 }
 
-fn describe_empty(subject: TableSubject<'_>, reason: &str) -> String {
+fn describe_empty(subject: TableSubject<'_>, reason: &TableError) -> String {
     let TableSubject { name, file, .. } = subject;
     format!("nothing to show for {} `{}` in {file}: {reason}", name.kind.as_str(), name.qualified())
 }

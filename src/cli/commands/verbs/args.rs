@@ -26,7 +26,7 @@ pub(in crate::cli) struct VerbsArgs {
     #[command(flatten)]
     pub profile: ProfileArgs,
 
-    /// Compare with the deployed objects in PATH.
+    /// Compare with the live objects in PATH.
     ///
     /// Only changed fields require a verb. Objects that are missing from PATH are treated as new.
     #[arg(long, value_name = "PATH", help_heading = "Input")]

@@ -251,7 +251,7 @@ fn help_for(failure: DefaultingFailure, name: &str, alternatives: &str) -> Strin
         }
         _ => format!(
             "move a compatible image such as {alternatives} to the top of `spec.machineImages`, \
-             or add a compatible version to {name}. Gardener does not fall back to another image"
+             or add a compatible version to {name}. Gardener does not fall back to a different image"
         ),
     }
 }

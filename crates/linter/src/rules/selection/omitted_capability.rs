@@ -19,7 +19,7 @@ use super::names;
 
 rule! {
     name: "selection/omitted-capability",
-    summary: "A machine type omits a capability that comparable types set, and therefore gets another image or networking.",
+    summary: "A machine type omits a capability that comparable types set, and therefore gets a different image or networking.",
     since: "1.1.0",
     origin: Selection,
     severity: Warning,

@@ -6,7 +6,7 @@
 rule! {
     name: "shoot/unavailable-component-version",
     summary: "A Shoot pins a version of an extension's component that the ExtensionProfile does not offer.",
-    since: "2.0.0",
+    since: "2.1.0",
     origin: Admission,
     severity: Error,
     check: ShootError,

@@ -264,7 +264,7 @@ fn compare_answers<'p>(
                 version: format!("{} {}", *entry.image.name, *entry.version.version()),
                 before: flavor.map(|flavor| matcher.flavor_name(entry, flavor).to_owned()),
                 after: if answer == Answer::Runs {
-                    "another image".to_owned()
+                    "a different image".to_owned()
                 } else {
                     summarize_answer(&answer)
                 },

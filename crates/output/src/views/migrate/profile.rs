@@ -162,7 +162,7 @@ fn add_pair_notes(details: ProfileDetails<'_>, lines: &mut Vec<String>) {
     let switched = &details.pairs.switched;
     if let Some((machine_type, version)) = switched.first() {
         lines.push(format!(
-            "merged versions: the preferred flavor is another image for {}, such as {machine_type} \
+            "merged versions: the preferred flavor is a different image for {}, such as {machine_type} \
              with {version}",
             pluralize(switched.len(), "pair")
         ));
@@ -212,7 +212,7 @@ fn add_differences(differences: &[ArtifactDifference], expand: bool, lines: &mut
 fn describe_effect(effect: PairEffect) -> Option<&'static str> {
     Some(match effect {
         PairEffect::Loss => "lost",
-        PairEffect::Change => "changed to another image or other networking",
+        PairEffect::Change => "changed to a different image or other networking",
         PairEffect::Unfinished => "admitted, but cannot boot",
         PairEffect::Repaired => "repaired with an image that boots",
         PairEffect::Rejected => "that could not boot, and that Gardener now rejects",

@@ -155,7 +155,7 @@ impl CapabilityView<'_> {
             CapabilityNeed::Pools { pools, before, after } => {
                 let outcome = match after {
                     Some(after) if value.is_some() => format!("the flavor {after}"),
-                    Some(_) => "another image".to_owned(),
+                    Some(_) => "a different image".to_owned(),
                     None => "no image".to_owned(),
                 };
                 let remedy = match (value, after) {
@@ -179,12 +179,12 @@ impl CapabilityView<'_> {
                 format!("With {version}, the result for {} would change from {before} to: {after}. {remedy}", self.name(machine_types))
             }
             CapabilityNeed::UnknownValue { machine_types } => format!(
-                "The `{capability}` of {} is unknown, and the removal would select another image. \
+                "The `{capability}` of {} is unknown, and the removal would select a different image. \
                  State it in `capabilities`, or pass the cloud's list with `--machine-catalog`.",
                 self.name(machine_types)
             ),
             CapabilityNeed::UnknownPools => {
-                "Some machine types would get another image, and the input does not show every pool that runs them. \
+                "Some machine types would get a different image, and the input does not show every pool that runs them. \
                  Pass all Shoots with `--live` or `--stored`. If the landscape has none, remove the value by hand."
                     .to_owned()
             }

@@ -216,10 +216,10 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
             format!("{names} gain{suffix} the flavor {flavor} for {types}")
         }
         ProfileEdit::ProviderImage if scope.machine_types.names.is_empty() => {
-            format!("{names} get{suffix} another provider image")
+            format!("{names} get{suffix} a different provider image")
         }
         ProfileEdit::ProviderImage => {
-            format!("{names} get{suffix} another provider image for {types}")
+            format!("{names} get{suffix} a different provider image for {types}")
         }
         ProfileEdit::ReorderedList(_) if is_plural => {
             format!("{} are reordered", pluralize(scope.names.len(), "list"))
