@@ -281,7 +281,7 @@ fn calendars_draw_nothing_outside_their_range() {
 
 /// An unknown verdict keeps its symbol even if it fails the run.
 #[test]
-fn an_unknown_verdict_keeps_its_symbol() {
+fn an_unknown_verdict_has_the_mark_of_a_failure_if_it_fails() {
     let dir = Dir::new();
     let child = |spec: &str| {
         format!(
@@ -294,10 +294,10 @@ fn an_unknown_verdict_keeps_its_symbol() {
     dir.write("new.yaml", child("  machineTypes: [{name: a, cpu: 1, gpu: 0, memory: 1Gi}]\n"));
     let args = ["diff", "old.yaml", "new.yaml", "--format", "html"];
     let verdict = Regex::new(r#"<p class="verdict[^"]*">(.*?)</p>"#).unwrap();
-    for more in [&[][..], &["--deny-unchecked"]] {
+    for (more, mark) in [(&[][..], "? "), (&["--deny-unchecked"], "✗ ")] {
         let ran = dir.run(&[&args[..], more].concat());
         let verdict = text(&verdict.captures(&ran.stdout).unwrap()[1]);
         assert!(verdict.contains("Unknown: the profile of"), "{verdict}");
-        assert!(verdict.starts_with("? "), "{more:?}: {verdict}");
+        assert!(verdict.starts_with(mark), "{more:?}: {verdict}");
     }
 }

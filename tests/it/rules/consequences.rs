@@ -158,7 +158,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
     ),
     (
         &["cloudprofile/missing-name", "namespaced/missing-update-strategy"],
-        "a different image than that of the parent, so nothing is taken from it",
+        "another image than that of the parent, so nothing is taken from it",
     ),
     (
         &[
@@ -167,7 +167,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
             "namespaced/missing-update-strategy",
             "provider/unmapped-image",
         ],
-        "a different image than that of the parent, so nothing is taken from it",
+        "another image than that of the parent, so nothing is taken from it",
     ),
     (
         &["metadata/missing-name", "metadata/missing-namespace"],

@@ -268,7 +268,7 @@ fn error_lists_name_only_valid_values_of_the_same_image() {
     }
     assert!(
         !text.contains("7.1.0") && !text.contains("1443") && !text.contains("2.0.0"),
-        "expired, of another architecture, of a different image: {text}"
+        "expired, of another architecture, of another image: {text}"
     );
     let run = Run::for_shoot(&shoot("1.33.1", "type: smal", ", zones: [a]"));
     let text = run.text("shoot/unknown-machine-type");

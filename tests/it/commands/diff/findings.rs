@@ -100,11 +100,9 @@ fn unreadable_documents_are_reported_and_not_compared() {
                 "{}",
                 ran.stdout
             );
-            assert!(
-                !ran.stdout.contains("removed") && !ran.stdout.contains("added"),
-                "{}",
-                ran.stdout
-            );
+            let report = ran.stdout.split("<script").next().unwrap();
+            assert!(report.contains(at), "{report}");
+            assert!(!report.contains("removed") && !report.contains("added"), "{report}");
         }
         let findings = report(&diff(old, new, &[], &["-f", "json"]).stdout);
         assert_eq!(findings["unreadable"][0]["rule"], "yaml/syntax-error");

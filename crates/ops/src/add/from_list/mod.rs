@@ -109,6 +109,10 @@ fn write<'a>(
             allows_missing_flavors: true,
             allows_missing_regions: options.allows_missing_regions || action == VersionAction::Fill,
         };
+        if effective.profile.regions.is_empty() {
+            let reason = format!("{profile} has no regions; add them to `spec.regions` first");
+            return Err(EditError::Unresolved { reason }.into());
+        }
         images = list_new_images(artifacts, &effective.profile, provider);
         if action == VersionAction::Create && images.mappings.is_empty() && images.errors.is_empty()
         {

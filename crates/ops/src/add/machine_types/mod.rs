@@ -166,7 +166,8 @@ fn describe_unlisted(name: &str, indexes: &BTreeMap<usize, HardwareIndex<'_>>) -
             .to_owned();
     }
     if listed.is_empty() {
-        return "no machine catalog describes the profile; pass its cloud's catalog with --machine-catalog".to_owned();
+        return "no machine catalog describes the profile; pass its cloud's catalog with --machine-catalog, \
+                or a CSV file with the columns name, cpu, gpu and memory".to_owned();
     }
     let hint = messages::suggest_alternatives(name, "machine types", &listed);
     format!("the catalog has no machine type {}{hint}", messages::quoted(name))

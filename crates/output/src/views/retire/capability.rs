@@ -103,7 +103,7 @@ impl CapabilityView<'_> {
         }
         let selector = self.plan.selector.to_string();
         format!(
-            "{} have only `{}`: {}.{} Retire them: {}",
+            "{} have only `{}`: {}.{} Remove them first; {} plans the steps.",
             pluralize(names.len(), "machine type"),
             self.retired.value.unwrap_or(self.retired.capability),
             self.name(&names),
@@ -145,12 +145,19 @@ impl CapabilityView<'_> {
             CapabilityNeed::MachineType { name, pools } => {
                 let users = if pools.is_empty() { String::new() } else { format!(", and is used by {}", self.name(pools)) };
                 let retire = self.advise_retire("machine-type").word(name);
-                format!("Machine type {name} has only `{word}`{users}. Retire it: {retire}")
+                format!("Machine type {name} has only `{word}`{users}. Remove it first; {retire} plans the steps.")
             }
             CapabilityNeed::Version { image, version, architecture } => {
                 let kind = architecture.as_ref().map(|name| format!("{name} ")).unwrap_or_default();
                 let retire = self.advise_retire("image").word(image).word(version);
-                format!("Every {kind}flavor of {image} {version} has only `{word}`. Retire that version: {retire}")
+                let alternative = architecture.as_ref().map(|name| {
+                    let retire = self.advise_retire("capability").word(&format!("architecture={name}"));
+                    format!(" If you no longer need {name}, start with {retire} instead.")
+                });
+                format!(
+                    "Every {kind}flavor of {image} {version} has only `{word}`. Remove that version first; {retire} plans the steps.{}",
+                    alternative.unwrap_or_default()
+                )
             }
             CapabilityNeed::Pools { pools, before, after } => {
                 let outcome = match after {
