@@ -136,7 +136,8 @@ def list_all_collections() -> Iterator[Collection]:
     for kind in manifests:
         schema = Schema(kind)
         yield from schema.list_collections(schema.root["$defs"][f"v1beta1.{kind}"])
-    yield from list_written("CloudProfile", manifests["CloudProfile"]["spec"]["providerConfig"], ("spec", "providerConfig"))
+    images = manifests["CloudProfile"]["spec"]["providerConfig"]
+    yield from list_written("CloudProfile", images, ("spec", "providerConfig"))
     infrastructure = manifests["Shoot"]["spec"]["provider"]["infrastructureConfig"]
     yield from list_written("Shoot", infrastructure, ("spec", "provider", "infrastructureConfig"))
 
