@@ -84,6 +84,9 @@ impl UnreadableParts<'_> {
             let mut revisions = [Some(self.own), self.stored].into_iter().flatten();
             return !revisions.any(|unread| unread.covers(&path));
         }
+        if evidence == Evidence::NewPool && self.stored.is_some_and(UnreadableFields::hides_pools) {
+            return false;
+        }
         // Map a path in the merged result back to the specs that it comes from.
         let path = match path.after(["status", "cloudProfileSpec"]) {
             Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),

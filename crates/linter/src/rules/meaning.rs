@@ -33,6 +33,8 @@ pub(crate) enum Evidence {
     ProfileReference,
     /// For the control plane, only its old and its new version.
     KubernetesVersions,
+    /// The values, and that the stored Shoot lacks the pool. An unreadable document may be that Shoot.
+    NewPool,
 }
 
 impl Rule {

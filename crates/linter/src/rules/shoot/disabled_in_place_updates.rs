@@ -6,5 +6,6 @@ rule! {
     since: "0.1.0",
     origin: Static,
     severity: Error,
+    evidence: NewPool,
     check: ShootError,
 }
