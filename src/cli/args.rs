@@ -1,7 +1,9 @@
 //! The top-level command and its subcommands.
 
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
+use clap::CommandFactory as _;
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand};
 use cpcap_base::advice::Call;
@@ -69,8 +71,11 @@ impl FromArgMatches for Invocation {
             return Ok(Self { command, output: None });
         };
         if let Some(input) = command.input_mut() {
-            input.call =
-                Call::new(ParsedCall { command: name.to_owned(), matches: options.clone() });
+            input.call = Call::new(ParsedCall {
+                command: name.to_owned(),
+                matches: options.clone(),
+                commands: LazyLock::new(Cli::command),
+            });
         }
         Ok(Self { command, output: read_output_file(options)? })
     }

@@ -4,13 +4,8 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::parser::ValueSource;
-use clap::{ArgMatches, Command, CommandFactory};
+use clap::{ArgMatches, Command};
 use cpcap_base::advice::{Advice, CallArguments};
-
-use super::Cli;
-
-/// Building this takes longer than most commands, so only advice does it.
-static COMMANDS: LazyLock<Command> = LazyLock::new(Cli::command);
 
 /// The options that decide which objects a command sees, and how the server treats them.
 const INPUT_OPTIONS: [&str; 21] = [
@@ -44,13 +39,15 @@ const MAX_PATHS: usize = 4;
 pub(super) struct ParsedCall {
     pub command: String,
     pub matches: ArgMatches,
+    /// Building this takes longer than most commands, so only advice does it.
+    pub commands: LazyLock<Command>,
 }
 
 impl CallArguments for ParsedCall {
     fn advise(&self, command: &str, paths: &[PathBuf]) -> Advice {
         let mut advice = Advice::new(command);
         let (Some(current), Some(target)) =
-            (COMMANDS.find_subcommand(&self.command), COMMANDS.find_subcommand(command))
+            (self.commands.find_subcommand(&self.command), self.commands.find_subcommand(command))
         else {
             return advice;
         };

@@ -88,7 +88,10 @@ fn describe_findings(findings: &[Value]) -> Vec<String> {
         "name",
         "afterwards",
     ];
-    let describe = |finding: &Value| keys.map(|key| finding[key].to_string()).join(" ");
+    let describe = |finding: &Value| {
+        // Advice names the file.
+        keys.map(|key| finding[key].to_string()).join(" ").replace(" list.yaml ", " items.yaml ")
+    };
     let mut all: Vec<String> = findings.iter().map(describe).collect();
     all.sort();
     all

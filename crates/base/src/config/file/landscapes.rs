@@ -2,15 +2,43 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use schemars::JsonSchema;
+
 use crate::config::file::read::{ConfigEntry, ConfigParser};
-use crate::config::file::schema::{ExtraFieldsSchema, SourceSchema, Texts, Version};
-use crate::config::file::section::{Section, Setting};
+use crate::config::file::schema::{ExtraFieldsSchema, Texts, Version};
+use crate::config::file::section::{Section, SectionSchema, Setting};
 use crate::field_evidence::DeclaredField;
 use crate::model::cursor::Spanned;
 use crate::release::GardenerRelease;
 use crate::yaml::{NodeId, NodeValue};
 
 const SOURCE_KEYS: [&str; 5] = ["path", "kustomize", "helm", "flux", "argo-cd"];
+
+/// A source of manifests.
+#[derive(JsonSchema)]
+#[schemars(rename = "Source", rename_all = "kebab-case", deny_unknown_fields)]
+#[allow(dead_code, reason = "only its schema is used")]
+enum SourceSchema {
+    /// A plain manifest, or a directory of them.
+    Path(String),
+    /// A directory to build with Kustomize.
+    Kustomize(String),
+    /// A chart to render with Helm.
+    Helm(SectionSchema<HelmRelease>),
+    /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
+    Flux(String),
+    /// Argo CD Applications and ApplicationSets.
+    ArgoCd(ApplicationsSchema),
+}
+
+/// A directory or file with Argo CD Applications and ApplicationSets.
+#[derive(JsonSchema)]
+#[schemars(rename = "Applications", untagged, deny_unknown_fields)]
+#[allow(dead_code, reason = "only its schema is used")]
+enum ApplicationsSchema {
+    Path(String),
+    Selected(SectionSchema<Applications>),
+}
 
 /// A Gardener installation. References between objects resolve within it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -22,8 +22,8 @@ use crate::source::Span;
 pub use catalog_capabilities::ConfiguredMapping;
 pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
 pub use policy::{ACCEPT, ALLOW_MISSING, AcceptedRisk, CREATE_ONLY, CheckPolicy};
-pub use read::{ValueParsers, read_configuration};
-pub use root::{APPLY_MODE, EXTRA_FIELDS, FEATURE_GATES};
+pub use read::ValueParsers;
+pub use root::{APPLY_MODE, EXTRA_FIELDS, FEATURE_GATES, read_configuration};
 pub use section::{Setting, list_keys};
 
 /// The JSON Schema of the file.

@@ -3,7 +3,8 @@
 use crate::config::file::Configuration;
 use crate::config::file::read::ConfigParser;
 use crate::config::file::schema::{
-    FailingRiskSchema, MissingHalfSchema, PurposeSchema, RiskSchema, ShootSelectionSchema, Texts,
+    DEFAULT_RISKS, FailingRiskSchema, MissingHalfSchema, PurposeSchema, RiskSchema,
+    ShootSelectionSchema, Texts,
 };
 use crate::config::file::section::{Section, SectionSchema, Setting};
 use crate::config::risk::{RISK_NAMES, RiskKind};
@@ -12,9 +13,6 @@ use crate::model::cursor::Spanned;
 use crate::model::shoot::SHOOT_PURPOSES;
 use crate::model::time::Time;
 use crate::yaml::{NodeId, NodeValue};
-
-/// Stands for the risks that fail by default, in `fail-on`.
-pub(super) const DEFAULT_RISKS: &str = "default";
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Converts a configuration file's YAML tree to settings. Invalid values are reported and omitted.
 
-use crate::config::file::{ConfigProblem, Configuration, FEATURE_GATES, PathOverride};
+use crate::config::file::{ConfigProblem, PathOverride};
 use crate::config::{ProviderRules, validate_gate_release};
 use crate::deployment::ApplyMode;
 use crate::finding::Severity;
@@ -10,7 +10,7 @@ use crate::model::spelling::near;
 use crate::release::GardenerRelease;
 use crate::secrets::{ManifestText, ValueContext};
 use crate::source::Span;
-use crate::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
+use crate::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 /// Parsers for values whose validity is known only to higher layers.
 #[derive(Clone, Copy, Debug)]
@@ -23,44 +23,6 @@ pub struct ValueParsers {
     pub pattern: fn(&str) -> Result<String, String>,
 }
 
-/// Parses a configuration file and collects its problems. An empty file sets nothing.
-#[must_use]
-pub fn read_configuration(
-    documents: &[YamlDocument<'_>],
-    text: &str,
-    parsers: ValueParsers,
-) -> (Configuration, Vec<ConfigProblem>) {
-    let Some((document, root)) =
-        documents.first().and_then(|document| Some((document, document.tree.root()?)))
-    else {
-        return (Configuration::default(), Vec::new());
-    };
-    let mut parser = ConfigParser {
-        tree: &document.tree,
-        text,
-        parsers,
-        problems: Vec::new(),
-        warnings: Vec::new(),
-        landscape_references: Vec::new(),
-    };
-    if let Some(second) = documents.get(1) {
-        let start = second.tree.root().map_or(second.span, |root| second.tree.span(root));
-        parser.problem(
-            Span::at(start.start as usize),
-            "",
-            "a configuration file must contain a single YAML document",
-        );
-    }
-    let mut file: Configuration = parser.section(root, "");
-    // Gates are checked last, because the version may follow them in the file.
-    let minor = file.gardener_release.map(|release| release.minor());
-    parser.validate_gates(&file.feature_gates, FEATURE_GATES.key(), minor);
-    parser.validate_promotion_order(&file);
-    parser.validate_landscape_references(&file);
-    file.warnings = parser.warnings;
-    (file, parser.problems)
-}
-
 /// An entry of a map.
 pub(super) struct ConfigEntry<'t> {
     pub key: &'t str,
@@ -70,10 +32,10 @@ pub(super) struct ConfigEntry<'t> {
 
 pub(super) struct ConfigParser<'t, 's> {
     pub tree: &'t Tree<'s>,
-    text: &'t str,
-    parsers: ValueParsers,
-    problems: Vec<ConfigProblem>,
-    warnings: Vec<ConfigProblem>,
+    pub text: &'t str,
+    pub parsers: ValueParsers,
+    pub problems: Vec<ConfigProblem>,
+    pub warnings: Vec<ConfigProblem>,
     /// The landscapes that `check.accept` names.
     pub landscape_references: Vec<Spanned<String>>,
 }

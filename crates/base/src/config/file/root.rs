@@ -2,12 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use crate::config::file::read::{ConfigParser, ValueParsers};
 use crate::config::file::schema::{
     ApplyModeSchema, ExtraFieldsSchema, Level, Rules, Selectors, Texts, Version,
 };
 use crate::config::file::section::{Section, SectionSchema, Setting};
-use crate::config::file::{CheckPolicy, Configuration, LandscapeConfig, PathOverride};
+use crate::config::file::{
+    CheckPolicy, ConfigProblem, Configuration, LandscapeConfig, PathOverride,
+};
 use crate::model::cursor::Spanned;
+use crate::source::Span;
+use crate::yaml::YamlDocument;
 
 pub const APPLY_MODE: Setting<Configuration> = Setting::optional::<ApplyModeSchema>(
     "apply-mode",
@@ -159,4 +164,42 @@ impl Section for PathOverride {
             |parser, node, field, entry| entry.rules.severity = parser.severities(node, field),
         ),
     ];
+}
+
+/// Parses a configuration file and collects its problems. An empty file sets nothing.
+#[must_use]
+pub fn read_configuration(
+    documents: &[YamlDocument<'_>],
+    text: &str,
+    parsers: ValueParsers,
+) -> (Configuration, Vec<ConfigProblem>) {
+    let Some((document, root)) =
+        documents.first().and_then(|document| Some((document, document.tree.root()?)))
+    else {
+        return (Configuration::default(), Vec::new());
+    };
+    let mut parser = ConfigParser {
+        tree: &document.tree,
+        text,
+        parsers,
+        problems: Vec::new(),
+        warnings: Vec::new(),
+        landscape_references: Vec::new(),
+    };
+    if let Some(second) = documents.get(1) {
+        let start = second.tree.root().map_or(second.span, |root| second.tree.span(root));
+        parser.problem(
+            Span::at(start.start as usize),
+            "",
+            "a configuration file must contain a single YAML document",
+        );
+    }
+    let mut file: Configuration = parser.section(root, "");
+    // Gates are checked last, because the version may follow them in the file.
+    let minor = file.gardener_release.map(|release| release.minor());
+    parser.validate_gates(&file.feature_gates, FEATURE_GATES.key(), minor);
+    parser.validate_promotion_order(&file);
+    parser.validate_landscape_references(&file);
+    file.warnings = parser.warnings;
+    (file, parser.problems)
 }

@@ -3,10 +3,10 @@
 
 use schemars::JsonSchema;
 
-use crate::config::file::HelmRelease;
-use crate::config::file::landscapes::Applications;
-use crate::config::file::section::SectionSchema;
 use crate::config::risk::RISK_NAMES;
+
+/// Stands for the risks that fail by default, in `fail-on`.
+pub(super) const DEFAULT_RISKS: &str = "default";
 
 /// A way of sending manifests to the API server.
 #[derive(JsonSchema)]
@@ -29,30 +29,6 @@ pub(super) struct ExtraFieldsSchema {
     namespaced_cloud_profile: Option<Texts>,
     /// Fields of Shoots, including those in the configurations of extensions.
     shoot: Option<Texts>,
-}
-
-/// A source of manifests.
-#[derive(JsonSchema)]
-#[schemars(rename = "Source", rename_all = "kebab-case", deny_unknown_fields)]
-pub(super) enum SourceSchema {
-    /// A plain manifest, or a directory of them.
-    Path(String),
-    /// A directory to build with Kustomize.
-    Kustomize(String),
-    /// A chart to render with Helm.
-    Helm(SectionSchema<HelmRelease>),
-    /// A directory that Flux synchronizes, or a file of Flux Kustomizations and HelmReleases.
-    Flux(String),
-    /// Argo CD Applications and ApplicationSets.
-    ArgoCd(ApplicationsSchema),
-}
-
-/// A directory or file with Argo CD Applications and ApplicationSets.
-#[derive(JsonSchema)]
-#[schemars(rename = "Applications", untagged, deny_unknown_fields)]
-pub(super) enum ApplicationsSchema {
-    Path(String),
-    Selected(SectionSchema<Applications>),
 }
 
 /// The purpose of a Shoot.
@@ -86,7 +62,7 @@ pub(super) struct RiskSchema(String);
 
 /// A risk, or `default` for all that fail by default.
 #[derive(JsonSchema)]
-#[schemars(rename = "FailingRisk", extend("enum" = [&[super::policy::DEFAULT_RISKS], RISK_NAMES].concat()))]
+#[schemars(rename = "FailingRisk", extend("enum" = [&[DEFAULT_RISKS], RISK_NAMES].concat()))]
 pub(super) struct FailingRiskSchema(String);
 
 /// A string or a list of strings.
