@@ -77,7 +77,10 @@ impl FromArgMatches for Invocation {
                 commands: LazyLock::new(Cli::command),
             });
         }
-        Ok(Self { command, output: read_output_file(options)? })
+        // These write several formats in one run, each to its own file.
+        let writes_files = matches!(command, CliCommand::Lint(_) | CliCommand::Check(_));
+        let output = if writes_files { None } else { read_output_file(options)? };
+        Ok(Self { command, output })
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {

@@ -33,7 +33,8 @@ pub(super) fn add_output_option(command: Command) -> Command {
 
 /// Returns the file that a call names for its output.
 pub(super) fn read_output_file(matches: &ArgMatches) -> Result<Option<PathBuf>, Error> {
-    let Ok(output) = matches.try_get_one::<PathBuf>(ID) else { return Ok(None) };
+    // A command that lacks the option is an error only for the debug build of clap.
+    let output = matches.try_get_one::<PathBuf>(ID).ok().flatten();
     let format = matches.try_get_raw("format").ok().flatten().and_then(|mut values| values.next());
     let file = format.and_then(|format| Some(format.to_str()?.split_once('=')?.1));
     match (output, file) {

@@ -206,7 +206,7 @@ fn tabulate_landscape<'a>(
                 }
                 Err(TableFailure::Unknown(unknown)) => problems.warn_about_unknown(&unknown),
                 Err(TableFailure::Unavailable(reason)) => {
-                    empty.push(describe_empty(subject, &reason))
+                    empty.push(describe_empty(subject, &reason));
                 }
             }
         }
