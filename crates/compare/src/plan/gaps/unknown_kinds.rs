@@ -12,7 +12,7 @@ use cpcap_base::source::FileId;
 
 use crate::plan::results::diagnostics::Diagnostic;
 
-/// The kinds whose edits are judged by their effect on Shoots.
+/// The kinds whose edits are checked for their effect on Shoots.
 const TRACED_KINDS: [&str; 3] = ["ControllerRegistration", "Project", "SecretBinding"];
 
 /// Returns a gap for each such object that is added, edited or removed.
