@@ -1,5 +1,7 @@
 //! Compares and searches strings that are too short for `memcmp` and `memchr` to pay off.
 
+const ONES: u64 = u64::from_le_bytes([1; 8]);
+
 /// String equality that is faster than `==` for field names and other short strings.
 #[inline]
 pub fn strings_equal(left: &str, right: &str) -> bool {
@@ -31,7 +33,6 @@ fn contents_equal(left: &[u8], right: &[u8]) -> bool {
 /// Finds the first occurrence of any of the ASCII `needles`, eight bytes at a time.
 #[inline(always)]
 pub(crate) fn find_any<const N: usize>(needles: [u8; N], bytes: &[u8]) -> Option<usize> {
-    const ONES: u64 = u64::from_le_bytes([1; 8]);
     let find_in = |word: &[u8; 8]| {
         // XOR turns matching bytes into zero. Subtracting 1 then sets the top bit of the first one.
         let word = u64::from_le_bytes(*word);
@@ -52,9 +53,36 @@ pub(crate) fn find_any<const N: usize>(needles: [u8; N], bytes: &[u8]) -> Option
     }
 }
 
+/// Finds the first space or control character, eight bytes at a time. The last seven bytes may not
+/// be searched.
+#[inline(always)]
+pub(crate) fn find_blank(bytes: &[u8]) -> Option<usize> {
+    for (index, word) in bytes.as_chunks().0.iter().enumerate() {
+        let word = u64::from_le_bytes(*word);
+        let matches = word.wrapping_sub(ONES * u64::from(b'!')) & !word & (ONES << 7);
+        if matches != 0 {
+            return Some(index * 8 + matches.trailing_zeros() as usize / 8);
+        }
+    }
+    None
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{bytes_equal, find_any};
+    use super::{bytes_equal, find_any, find_blank};
+
+    #[test]
+    fn find_blank_agrees_with_a_plain_search() {
+        for filler in 0..=u8::MAX {
+            for byte in *b"\n !\r" {
+                for index in 0..16 {
+                    let mut bytes = [filler; 16];
+                    bytes[index] = byte;
+                    assert_eq!(find_blank(&bytes), bytes.iter().position(|byte| *byte <= b' '));
+                }
+            }
+        }
+    }
 
     #[test]
     fn find_any_agrees_with_memchr() {

@@ -161,6 +161,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
                 .map_or(ProfileAvailability::Absent { family: None }, ProfileAvailability::Offer),
         };
         let decision = decide_admission(AdmissionRequest {
+            has_valid_twin: false,
             new: SubmittedShoot { manifest, shoot: new, ..previous },
             previous: PreviousShoot::Replaced(previous),
             is_create: false,

@@ -46,6 +46,7 @@ impl<'t> DecodedObject<'t> {
             ),
             object,
             shape: if edited.is_some() { Vec::new() } else { self.shape.clone() },
+            suspicious: if edited.is_some() { Box::default() } else { self.suspicious.clone() },
             refused: self.refused.clone(),
             unread: self.unread.clone(),
             patch: None,

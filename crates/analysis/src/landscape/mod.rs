@@ -106,6 +106,9 @@ pub struct DecodedObject<'t> {
     pub object: RecognizedObject<'t>,
     /// The problems that strict decoding reports.
     pub shape: Vec<ShapeProblem>,
+    /// The values that decode, but probably not as intended.
+    #[doc(hidden)]
+    pub suspicious: Box<[shape::SuspiciousValue]>,
     /// The fields that strict decoding rejects.
     pub refused: RejectedFields,
     /// The fields whose value cannot be determined.
@@ -121,7 +124,7 @@ pub struct DecodedObject<'t> {
 }
 
 /// Keep objects small: a landscape can have tens of thousands.
-const _: () = assert!(size_of::<DecodedObject<'static>>() <= 392);
+const _: () = assert!(size_of::<DecodedObject<'static>>() <= 408);
 
 /// The typed spec of an object.
 #[derive(Debug)]
@@ -696,10 +699,11 @@ fn check_shape(
     document: &YamlDocument<'_>,
     object: &RecognizedObject<'_>,
     preview: Preview,
-) -> Vec<ShapeProblem> {
+) -> shape::ShapeReport {
     let options = shape::ShapeOptions::for_preview(preview.worker_capabilities);
     schema::root(object.kind.as_str())
-        .map_or_else(Vec::new, |root| options.check(&document.tree, object.node, root, &Path::ROOT))
+        .map(|root| options.inspect(&document.tree, object.node, root, &Path::ROOT))
+        .unwrap_or_default()
 }
 
 fn decode_object<'t>(
@@ -709,7 +713,8 @@ fn decode_object<'t>(
     patch: Option<PatchEvidence>,
     preview: Preview,
 ) -> DecodedObject<'t> {
-    let mut shape = check_shape(document, &object, preview);
+    let shape::ShapeReport { problems: mut shape, suspicious } =
+        check_shape(document, &object, preview);
     if patch.is_some() {
         kustomize::remove_directive_problems(&mut shape);
     }
@@ -738,6 +743,7 @@ fn decode_object<'t>(
         document,
         object,
         shape,
+        suspicious: suspicious.into(),
         refused: rejected,
         unread,
         body,

@@ -1,9 +1,8 @@
 //! Looks up the profile that a Shoot or NamespacedCloudProfile references.
 
-use std::collections::HashMap;
-
 use cpcap_base::model::object::ObjectKind;
 use cpcap_base::source::{FileId, Sources};
+use foldhash::HashMap;
 
 use crate::landscape::{DecodedObject, ObjectSpec};
 use crate::resolution::parents::{NearestCandidates, find_nearest};
@@ -28,7 +27,7 @@ impl<'a> ProfileIndex<'a> {
         items: impl Iterator<Item = &'a DecodedObject<'a>>,
         sources: &'a Sources,
     ) -> Self {
-        let mut by_name: HashMap<_, Vec<IndexedProfile>> = HashMap::new();
+        let mut by_name: HashMap<_, Vec<IndexedProfile>> = HashMap::default();
         for (position, item) in items.enumerate() {
             let key @ (kind, _, name) = item.key();
             if kind != ObjectKind::Shoot && !name.is_empty() {

@@ -1,6 +1,6 @@
 //! Groups Shoots by profile, for rules that check a profile against its Shoots.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use crate::Snapshot;
 use crate::landscape::pairing::ObjectId;
@@ -14,7 +14,7 @@ pub struct ShootsByProfile<'a> {
 
 impl<'a> ShootsByProfile<'a> {
     pub fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
-        let mut shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = HashMap::new();
+        let mut shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = HashMap::default();
         let objects = snapshot.objects();
         for &shoot in objects.iter().filter(|item| matches!(item.body, ObjectSpec::Shoot(_))) {
             if let Some(position) = snapshot.index().referred_by(shoot) {

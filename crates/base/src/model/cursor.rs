@@ -8,7 +8,7 @@ use crate::model::duration::Duration;
 use crate::model::quantity::Quantity;
 use crate::model::time::Time;
 use crate::source::Span;
-use crate::yaml::{NodeId, NodeKind, NodeValue, Tree};
+use crate::yaml::{NodeId, NodeValue, Tree, key_bit};
 
 /// A value and its source span. An absent value has the span of the nearest enclosing key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -83,6 +83,8 @@ pub struct Cursor<'t> {
     node: Option<NodeId>,
     /// The key that leads here, or the nearest enclosing one that exists.
     at: Span,
+    /// Rules out most absent fields without a search: see [`Tree::key_bits`].
+    key_bits: u32,
     /// Whether spans are marked as belonging to another file.
     elsewhere: bool,
 }
@@ -91,7 +93,8 @@ impl<'t> Cursor<'t> {
     /// The root of an object.
     #[must_use]
     pub fn new(tree: &'t Tree<'t>, text: &'t str, node: NodeId) -> Self {
-        Self { tree, text, node: Some(node), at: item_span(tree, node), elsewhere: false }
+        let at = item_span(tree, node);
+        Self { tree, text, node: Some(node), at, key_bits: tree.key_bits(node), elsewhere: false }
     }
 
     /// Marks all spans from this cursor as belonging to another file.
@@ -128,23 +131,29 @@ impl<'t> Cursor<'t> {
 
     /// The field of that name.
     #[must_use]
-    #[inline]
+    #[inline(always)] // Lets the compiler find the bit of a literal name.
     pub fn field(self, name: &str) -> Self {
-        let entry = self.node.and_then(|node| self.tree.get(node, name));
-        match entry {
+        if self.may_have(name) { self.search_field(name) } else { self.absent() }
+    }
+
+    /// Returns `false` only if there is no field of that name.
+    #[must_use]
+    #[inline(always)]
+    pub fn may_have(&self, name: &str) -> bool {
+        self.key_bits & key_bit(name.as_bytes()) != 0
+    }
+
+    #[inline(never)]
+    fn search_field(&self, name: &str) -> Self {
+        match self.node.and_then(|node| self.tree.search(node, name)) {
             Some(entry) => self.entry(entry.key, entry.value),
-            None => Self { node: None, ..self },
+            None => self.absent(),
         }
     }
 
-    /// Returns an empty cursor if the map has only the `usual` fields, which avoids a lookup for
-    /// each rare field.
-    pub(crate) fn beside(self, usual: &[&str]) -> Self {
-        if self.node.is_some() && self.has_others(usual) {
-            self
-        } else {
-            Self { node: None, ..self }
-        }
+    #[inline(always)]
+    fn absent(self) -> Self {
+        Self { node: None, key_bits: 0, ..self }
     }
 
     /// Whether the map has any field not in `names`.
@@ -168,8 +177,11 @@ impl<'t> Cursor<'t> {
     /// An optional string. Other scalars yield their source text, so `1.30` becomes `"1.30"`.
     #[must_use]
     pub fn optional_string(self) -> Spanned<Option<&'t str>> {
+        let Some(node) = self.node else {
+            return Spanned::new(None, self.at);
+        };
         let span = self.span();
-        if let Some(text) = self.node.and_then(|node| self.tree.obvious_string(node)) {
+        if let Some(text) = self.tree.obvious_string(node) {
             return Spanned::new(Some(text), span);
         }
         let value = match self.value() {
@@ -248,6 +260,15 @@ impl<'t> Cursor<'t> {
             .is_some_and(|(node, other_node)| self.tree.has_same_text(node, other.tree, other_node))
     }
 
+    /// The text of a field with its key, which is empty if the field is absent. Returns `None` if
+    /// another field with the same text can have another value.
+    pub fn field_text(self, name: &str) -> Option<&'t str> {
+        match self.tree.get(self.node?, name) {
+            Some(entry) => self.tree.entry_text(entry),
+            None => Some(""),
+        }
+    }
+
     /// A time that may be absent.
     #[must_use]
     pub fn moment(self) -> Spanned<TimestampField> {
@@ -320,6 +341,7 @@ impl<'t> Cursor<'t> {
 
     /// The bytes of the value, or of the key where there is none.
     #[must_use]
+    #[inline]
     pub fn span(self) -> Span {
         match self.node.map(|node| self.tree.span(node)) {
             Some(span) if !span.is_empty() => self.mark(span),
@@ -330,15 +352,21 @@ impl<'t> Cursor<'t> {
     /// Moves to an item of this list.
     #[inline]
     pub fn item(self, node: NodeId) -> Self {
-        Self { node: Some(node), at: self.mark(item_span(self.tree, node)), ..self }
+        self.enter(node, item_span(self.tree, node))
     }
 
     /// Moves to an entry of this map.
-    #[inline]
+    #[inline(always)]
     pub fn entry(self, key: NodeId, value: NodeId) -> Self {
-        Self { node: Some(value), at: self.mark(self.tree.span(key)), ..self }
+        self.enter(value, self.tree.span(key))
     }
 
+    #[inline(always)]
+    fn enter(self, node: NodeId, at: Span) -> Self {
+        Self { node: Some(node), at: self.mark(at), key_bits: self.tree.key_bits(node), ..self }
+    }
+
+    #[inline]
     fn mark(self, span: Span) -> Span {
         if self.elsewhere { span.elsewhere() } else { span }
     }
@@ -352,24 +380,15 @@ impl<'t> Cursor<'t> {
 
     fn raw_scalar(self) -> Option<&'t str> {
         let node = self.tree.target(self.node?);
-        match self.tree.node(node).kind {
-            NodeKind::Scalar { .. } => Some(self.tree.raw(node, self.text)),
-            _ => None,
-        }
+        self.tree.is_scalar(node).then(|| self.tree.raw(node, self.text))
     }
 }
 
 /// The span that represents a list item: the first entry of a map, otherwise the item itself.
 fn item_span(tree: &Tree<'_>, node: NodeId) -> Span {
-    let span = tree.span(node);
-    if let NodeKind::Mapping(pairs) = tree.node(node).kind
-        && let Some((key, value)) = pairs.first()
-    {
-        let key_span = tree.span(*key);
-        return match tree.node(*value).kind {
-            NodeKind::Scalar { .. } => key_span.to(tree.span(*value)),
-            _ => key_span,
-        };
+    match tree.written_pairs(node).first() {
+        Some(&(key, value)) if tree.is_scalar(value) => tree.span(key).to(tree.span(value)),
+        Some(&(key, _)) => tree.span(key),
+        None => tree.span(node),
     }
-    span
 }

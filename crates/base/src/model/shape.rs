@@ -1,7 +1,7 @@
 //! Strict decoding: collects every value that the API server's decoder would reject, whereas the
 //! API server stops at the first (`docs/gardener/reading.md#decoding`).
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::model::duration::{Duration, DurationError};
 use crate::model::path::{FieldPath, Path};
@@ -22,6 +22,29 @@ pub struct ShapeProblem {
     pub key: Option<NodeId>,
     /// The bytes to point at: the value, or the key of an unknown field.
     pub span: Span,
+}
+
+/// A value that decodes, but probably not as intended.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SuspiciousValue {
+    pub kind: Suspicion,
+    pub field: FieldPath,
+    pub node: NodeId,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Suspicion {
+    /// A null in a list of this type.
+    NullEntry(ExpectedType),
+    /// A quantity such as `Gi`.
+    QuantityWithoutNumber,
+}
+
+/// What one walk of an object finds, in source order.
+#[derive(Default)]
+pub struct ShapeReport {
+    pub problems: Vec<ShapeProblem>,
+    pub suspicious: Vec<SuspiciousValue>,
 }
 
 /// The reason why a value cannot be decoded.
@@ -103,9 +126,20 @@ impl ShapeOptions {
         root: &'static Type,
         path: &Path<'_>,
     ) -> Vec<ShapeProblem> {
+        self.inspect(tree, object, root, path).problems
+    }
+
+    /// Like [`Self::check`], with the suspicious values.
+    pub fn inspect(
+        self,
+        tree: &Tree<'_>,
+        object: NodeId,
+        root: &'static Type,
+        path: &Path<'_>,
+    ) -> ShapeReport {
         let mut checker = ShapeChecker::new(tree, self);
         checker.value(object, None, &Shape::Object(root), path);
-        checker.problems
+        checker.report
     }
 }
 
@@ -113,12 +147,12 @@ impl ShapeOptions {
 pub fn has_shape(tree: &Tree<'_>, node: NodeId, shape: &Shape) -> bool {
     let mut checker = ShapeChecker::new(tree, ShapeOptions::default());
     checker.value(node, None, shape, &Path::ROOT);
-    checker.problems.is_empty()
+    checker.report.problems.is_empty()
 }
 
 struct ShapeChecker<'a> {
     tree: &'a Tree<'a>,
-    problems: Vec<ShapeProblem>,
+    report: ShapeReport,
     /// The first distinct names of unknown fields.
     unknown: HashSet<&'a str>,
     options: ShapeOptions,
@@ -129,7 +163,7 @@ const MAX_SUGGESTED_NAMES: usize = 100;
 
 impl<'a> ShapeChecker<'a> {
     fn new(tree: &'a Tree<'a>, options: ShapeOptions) -> Self {
-        Self { tree, problems: Vec::new(), unknown: HashSet::new(), options }
+        Self { tree, report: ShapeReport::default(), unknown: HashSet::default(), options }
     }
 
     #[inline(always)]
@@ -144,6 +178,9 @@ impl<'a> ShapeChecker<'a> {
         let value = self.tree.value(node);
         // Null leaves every field unset; what is invalid has been reported by the reader.
         if matches!(value, NodeValue::Null | NodeValue::Invalid) {
+            if value == NodeValue::Null && key.is_none() && !matches!(shape, Shape::Raw) {
+                self.suspect(Suspicion::NullEntry(to_expected_type(shape)), node, path);
+            }
             return;
         }
         let kind = match (shape, value) {
@@ -163,7 +200,11 @@ impl<'a> ShapeChecker<'a> {
                 Duration::parse(text).err().map(ShapeKind::Duration)
             }
             (Shape::Quantity, NodeValue::String(text)) => {
-                Quantity::decode(text).err().map(ShapeKind::Quantity)
+                let quantity = Quantity::decode(text);
+                if quantity.as_ref().is_ok_and(|quantity| !quantity.has_digits()) {
+                    self.suspect(Suspicion::QuantityWithoutNumber, node, path);
+                }
+                quantity.err().map(ShapeKind::Quantity)
             }
             (Shape::Quantity, NodeValue::Int(_) | NodeValue::Float(_)) => None,
             (Shape::List(inner), NodeValue::Sequence) => return self.list(node, inner, path),
@@ -231,6 +272,11 @@ impl<'a> ShapeChecker<'a> {
         }
     }
 
+    #[cold]
+    fn suspect(&mut self, kind: Suspicion, node: NodeId, path: &Path<'_>) {
+        self.report.suspicious.push(SuspiciousValue { kind, field: path.into(), node });
+    }
+
     fn problem(
         &mut self,
         kind: ShapeKind,
@@ -239,7 +285,7 @@ impl<'a> ShapeChecker<'a> {
         span: Span,
         path: &Path<'_>,
     ) {
-        self.problems.push(ShapeProblem { kind, field: path.into(), node, key, span });
+        self.report.problems.push(ShapeProblem { kind, field: path.into(), node, key, span });
     }
 }
 

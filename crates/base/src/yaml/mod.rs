@@ -50,6 +50,7 @@ pub use template::{
 };
 pub use text::{TextError, detect_utf16};
 pub use to_json::{JsonSizes, merge_json};
+pub(crate) use tree::key_bit;
 pub use tree::{MappingEntry, NodeId, NodeKind, NodeValue, Style, Tree};
 pub use write::{AnnotationStep, annotate, write};
 

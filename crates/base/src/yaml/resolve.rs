@@ -28,14 +28,14 @@ pub(super) fn core_type(tag: &str) -> Option<&str> {
 }
 
 /// A quick test for whether a plain scalar could be anything but a string.
-#[inline]
-pub(super) fn may_be_typed(text: &str) -> bool {
-    match text.as_bytes().first() {
+#[inline(always)]
+pub(super) fn may_be_typed(text: &[u8]) -> bool {
+    match text.first() {
         None => true,
         Some(b'~' | b'.' | b'+' | b'-' | b'0'..=b'9') => true,
         Some(b'n' | b'N' | b'y' | b'Y' | b't' | b'T' | b'o' | b'O' | b'f' | b'F') => {
             // `name` and `type` are the most frequent keys.
-            text.len() <= 5 && !matches!(text, "name" | "type")
+            text.len() <= 5 && !matches!(text, b"name" | b"type")
         }
         Some(_) => false,
     }
@@ -57,8 +57,11 @@ pub(super) fn json_literal(text: &str) -> ResolvedScalar {
 
 /// A plain scalar without a tag.
 pub(super) fn resolve_plain(text: &str) -> ResolvedScalar {
-    if !may_be_typed(text) {
+    if !may_be_typed(text.as_bytes()) {
         return ResolvedScalar::Text;
+    }
+    if text.starts_with(|first: char| first.is_ascii_digit()) {
+        return resolve_numeric(text);
     }
     match text {
         "" | "~" | "null" | "Null" | "NULL" => return ResolvedScalar::Null,
@@ -77,7 +80,7 @@ pub(super) fn resolve_plain(text: &str) -> ResolvedScalar {
     }
     match text.as_bytes().first() {
         Some(b'.') => underscored_fraction(text),
-        Some(b'+' | b'-' | b'0'..=b'9') => resolve_numeric(text),
+        Some(b'+' | b'-') => resolve_numeric(text),
         _ => ResolvedScalar::Text,
     }
 }

@@ -66,11 +66,16 @@ impl Tree<'_> {
             && self.json == other.json
             && self.collection(id).is_some()
             && text == other.raw(other_id, other.text());
-        // The value of a block scalar also depends on the lines after it. A flow collection does not
-        // depend on its margin, which in JSON can be as long as the file.
+        // A flow collection does not depend on its margin, which in JSON can be as long as the file.
         is_same
-            && memchr::memchr2(b'|', b'>', text.as_bytes()).is_none()
+            && !may_have_block_scalar(text)
             && (text.starts_with(['[', '{']) || self.find_margin(id) == other.find_margin(other_id))
+    }
+
+    /// The text of an entry, if that alone determines its value.
+    pub(crate) fn entry_text(&self, entry: super::MappingEntry) -> Option<&str> {
+        let text = self.text().get(self.span(entry.key).to(self.span(entry.value)).range())?;
+        (self.is_verbatim() && !may_have_block_scalar(text)).then_some(text)
     }
 
     /// The length of the line before a node. It decides what the later lines of a block belong to.
@@ -185,6 +190,11 @@ impl Tree<'_> {
             _ => String::new(),
         }
     }
+}
+
+/// The value of a block scalar also depends on the lines after it.
+fn may_have_block_scalar(text: &str) -> bool {
+    memchr::memchr2(b'|', b'>', text.as_bytes()).is_some()
 }
 
 /// The minimum size of a value whose size is cached.

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use super::resolve::may_be_typed;
 use crate::short_strings::bytes_equal;
@@ -188,7 +188,7 @@ struct ChildRange {
 
 /// Most lookups are for a field that is absent. If a mapping lacks this bit, it lacks the key.
 #[inline(always)]
-fn key_bit(key: &[u8]) -> u32 {
+pub(crate) fn key_bit(key: &[u8]) -> u32 {
     let first = key.first().map_or(0, |byte| usize::from(*byte));
     1 << ((first + 5 * key.len()) % u32::BITS as usize)
 }
@@ -293,8 +293,6 @@ pub struct Tree<'s> {
     pub substitution: Substitution,
     pub known_secrets: KnownSecrets,
     side_tables: Option<Arc<SideTables>>,
-    /// Caches [`Tree::has_null_items`].
-    pub(super) null_items: OnceLock<bool>,
 }
 
 /// Releases spare capacity. Short vectors are reallocated, because shrinking thousands of them in
@@ -364,7 +362,6 @@ impl<'s> Tree<'s> {
             substitution: self.substitution,
             known_secrets: self.known_secrets,
             side_tables: self.side_tables,
-            null_items: self.null_items,
         }
     }
 
@@ -384,7 +381,6 @@ impl<'s> Tree<'s> {
             substitution: self.substitution,
             known_secrets: self.known_secrets.clone(),
             side_tables: self.side_tables.clone(),
-            null_items: OnceLock::new(),
         }
     }
 
@@ -423,7 +419,7 @@ impl<'s> Tree<'s> {
         self.aliases.to_mut().shrink_to_fit();
     }
 
-    #[inline]
+    #[inline(always)]
     fn push(&mut self, content: PackedContent, start: u32) -> NodeId {
         let id = self.next();
         self.nodes.to_mut().push(PackedNode { start, content });
@@ -457,8 +453,8 @@ impl<'s> Tree<'s> {
         if length >= PackedContent::LONG {
             return self.push_own(style, None, span);
         }
-        let is_text =
-            !self.json && self.text.get(span.range()).is_some_and(|text| !may_be_typed(text));
+        let written = self.text.as_bytes().get(span.range());
+        let is_text = !self.json && written.is_some_and(|written| !may_be_typed(written));
         self.push(PackedContent::source(style, is_text, length), span.start)
     }
 
@@ -486,36 +482,41 @@ impl<'s> Tree<'s> {
         self.push(PackedContent::new(PackedContent::ALIAS, number), span.start)
     }
 
-    /// Fills a collection: a mapping with keys and values in turn.
-    pub(super) fn set_children(&mut self, id: NodeId, children: &[NodeId], span: Span) {
-        let Some(node) = self.nodes.to_mut().get_mut(id.0 as usize) else {
-            return;
+    /// Fills a collection: a mapping with keys and values in turn. Returns `true` if the keys, if
+    /// any, are evidently distinct strings, none of which is a merge key.
+    pub(super) fn set_children(&mut self, id: NodeId, children: &[NodeId], span: Span) -> bool {
+        let nodes = self.nodes.to_mut();
+        let Some(node) = nodes.get_mut(id.0 as usize) else {
+            return true;
         };
         node.start = span.start;
-        let Some(range) = self.ranges.to_mut().get_mut(node.content.number() as usize) else {
-            return;
+        let content = node.content;
+        let Some(range) = self.ranges.to_mut().get_mut(content.number() as usize) else {
+            return true;
         };
         range.end = span.end;
-        match node.content.kind_code() {
-            PackedContent::ITEMS => {
-                range.first = next_index(&self.items);
-                range.count = next_index(children);
-                self.items.to_mut().extend_from_slice(children);
-            }
-            PackedContent::PAIRS => {
-                let (pairs, _) = children.as_chunks();
-                range.first = next_index(&self.pairs);
-                self.pairs.to_mut().extend(pairs.iter().map(|&[key, value]| (key, value)));
-                range.count = next_index(&self.pairs) - range.first;
-                range.key_bits = 0;
-                for key in children.iter().step_by(2) {
-                    let written = self.nodes[key.0 as usize].verbatim_range();
-                    let bytes = written.and_then(|written| self.text.as_bytes().get(written));
-                    range.key_bits |= bytes.map_or(u32::MAX, key_bit);
-                }
-            }
-            _ => {}
+        if content.kind_code() == PackedContent::ITEMS {
+            range.first = next_index(&self.items);
+            range.count = next_index(children);
+            self.items.to_mut().extend_from_slice(children);
+            return true;
         }
+        let pairs = self.pairs.to_mut();
+        range.first = next_index(pairs);
+        let mut key_bits = 0;
+        let mut are_distinct = true;
+        for &[key, value] in children.as_chunks().0 {
+            pairs.push((key, value));
+            let key = nodes[key.0 as usize];
+            let written = key.verbatim_range().and_then(|range| self.text.as_bytes().get(range));
+            let bit = written.map_or(u32::MAX, key_bit);
+            are_distinct &= key.content.style_code() == PackedContent::PLAIN_TEXT;
+            are_distinct &= key_bits & bit == 0;
+            key_bits |= bit;
+        }
+        range.count = next_index(pairs) - range.first;
+        range.key_bits = key_bits;
+        are_distinct && key_bits & key_bit(b"<<") == 0
     }
 
     /// Replaces the last node with a plain scalar at `span`.
@@ -635,7 +636,7 @@ impl<'s> Tree<'s> {
     /// # Panics
     /// When the id belongs to another, larger tree.
     #[must_use]
-    #[inline]
+    #[inline(always)]
     pub fn span(&self, id: NodeId) -> Span {
         let PackedNode { start, content } = self.nodes[id.0 as usize];
         let index = content.number() as usize;
@@ -649,7 +650,7 @@ impl<'s> Tree<'s> {
     }
 
     /// Compares a plain or double-quoted scalar without escapes with `text`. Otherwise returns `None`.
-    #[inline]
+    #[inline(always)]
     pub(super) fn plain_scalar_equals(&self, id: NodeId, text: &str) -> Option<bool> {
         let range = self.nodes[id.0 as usize].verbatim_range()?;
         Some(
@@ -667,19 +668,23 @@ impl<'s> Tree<'s> {
         slice_children(&self.pairs, self.ranges.get(content.number() as usize).copied())
     }
 
-    /// Like [`Self::written_pairs`] with an alias followed, but empty if none can have `key`.
+    /// Includes the [`key_bit`] of each key that [`Self::get`] can find in a node.
     #[inline(always)]
-    pub(super) fn pairs_for_key(&self, id: NodeId, key: &str) -> &[(NodeId, NodeId)] {
-        let content = self.nodes[self.target(id).0 as usize].content;
-        if content.kind_code() != PackedContent::PAIRS {
-            return &[];
-        }
-        match self.ranges.get(content.number() as usize) {
-            Some(range) if range.key_bits & key_bit(key.as_bytes()) != 0 => {
-                slice_children(&self.pairs, Some(*range))
+    pub(crate) fn key_bits(&self, id: NodeId) -> u32 {
+        let content = self.nodes[id.0 as usize].content;
+        match content.kind_code() {
+            PackedContent::SOURCE | PackedContent::OWNED | PackedContent::ITEMS => 0,
+            PackedContent::PAIRS if self.is_plain() => {
+                self.ranges.get(content.number() as usize).map_or(0, |range| range.key_bits)
             }
-            _ => &[],
+            _ => u32::MAX,
         }
+    }
+
+    /// Whether a node is written as a scalar.
+    #[inline]
+    pub(crate) fn is_scalar(&self, id: NodeId) -> bool {
+        self.nodes[id.0 as usize].content.kind_code() <= PackedContent::OWNED
     }
 
     /// How many nodes there are.
@@ -690,11 +695,6 @@ impl<'s> Tree<'s> {
     /// Whether there is no node.
     pub(crate) fn is_empty(&self) -> bool {
         self.nodes.is_empty()
-    }
-
-    /// The elements of all lists.
-    pub(super) fn all_items(&self) -> &[NodeId] {
-        &self.items
     }
 
     /// All nodes, every collection before what it contains. Keys are nodes too.

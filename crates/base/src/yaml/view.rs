@@ -3,7 +3,7 @@
 use std::slice;
 
 use super::resolve::{self, ResolvedScalar};
-use super::tree::{Anchor, MappingEntry, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
+use super::tree::{Anchor, MappingEntry, NodeId, NodeKind, NodeValue, Style, Tag, Tree, key_bit};
 use crate::short_strings::strings_equal;
 
 /// The effective entries of a mapping. See [`Tree::entries`].
@@ -80,7 +80,7 @@ impl Tree<'_> {
     /// Whether a scalar is obviously a string.
     #[inline]
     fn is_text(&self, text: &str, style: Style) -> bool {
-        (style != Style::Plain || !self.json && !resolve::may_be_typed(text))
+        (style != Style::Plain || !self.json && !resolve::may_be_typed(text.as_bytes()))
             && self.side_tables().tags.is_empty()
     }
 
@@ -164,15 +164,6 @@ impl Tree<'_> {
         }
     }
 
-    /// Whether a list of the document has an element that is null.
-    #[must_use]
-    pub fn has_null_items(&self) -> bool {
-        // Cached, because it is needed for every object of a potentially large List.
-        *self.null_items.get_or_init(|| {
-            self.all_items().iter().any(|item| self.value(*item) == NodeValue::Null)
-        })
-    }
-
     /// The entries of a map, with aliases, merge keys and duplicates resolved. Empty for other
     /// nodes.
     #[must_use]
@@ -224,10 +215,19 @@ impl Tree<'_> {
     /// The effective entry of a map under a key, as the server sees keys.
     #[must_use]
     pub fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
+        if self.key_bits(mapping) & key_bit(key.as_bytes()) == 0 {
+            return None;
+        }
+        self.search(mapping, key)
+    }
+
+    /// Like [`Self::get`], for a caller that has tested [`Self::key_bits`].
+    #[inline(always)]
+    pub(crate) fn search(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
         if !self.is_plain() {
             return self.find_entry(mapping, key);
         }
-        for &(candidate, value) in self.pairs_for_key(mapping, key) {
+        for &(candidate, value) in self.written_pairs(mapping) {
             match self.plain_scalar_equals(candidate, key) {
                 Some(false) => {}
                 Some(true) => {

@@ -25,10 +25,10 @@ pub mod succession;
 pub mod versions;
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::HashMap;
 use std::rc::Rc;
 
 use cpcap_base::grouping::group_by_key;
+use foldhash::HashMap;
 
 use crate::capability::CapabilityRow;
 use crate::hardware::{BootIndex, ImageFact};

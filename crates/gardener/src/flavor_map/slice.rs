@@ -1,9 +1,9 @@
 //! The part of the flavor map that belongs to one image version.
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::HashMap;
 use std::rc::Rc;
 
+use foldhash::HashMap;
 use smallvec::SmallVec;
 
 use super::RegionalOutcome;

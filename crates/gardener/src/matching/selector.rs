@@ -85,6 +85,17 @@ impl CapabilitySelector {
         self.0.is_empty()
     }
 
+    /// Whether a machine type has a required value only because it omits the capability.
+    pub fn relies_on_omission(&self, machine_type: &MachineType<'_>) -> bool {
+        self.0.iter().any(|requirement| {
+            let name = requirement.capability.as_str();
+            requirement.value.is_some()
+                && !requirement.is_negated
+                && name != ARCHITECTURE
+                && machine_type.capabilities.iter().all(|own| *own.name != name)
+        })
+    }
+
     pub fn selects<'t>(&self, machine_type: &MachineType<'t>, vocabulary: &Vocabulary<'t>) -> bool {
         self.0.iter().all(|requirement| requirement.is_met(machine_type, vocabulary))
     }

@@ -1,6 +1,7 @@
 //! Indexes the entries of a profile once, for all Shoots that use it.
 
 use std::collections::BTreeMap;
+use std::hash::Hash;
 use std::sync::OnceLock;
 
 use cpcap_base::memo::Memo;
@@ -13,6 +14,7 @@ use cpcap_base::model::version;
 use cpcap_base::release::{Behavior, GardenerRelease};
 use cpcap_base::sort::StableSort as _;
 use cpcap_base::source::Span;
+use foldhash::HashMap;
 
 use crate::capability::WorkerRequirements;
 use crate::hardware::BootIndex;
@@ -29,11 +31,11 @@ pub struct ProfileCatalog<'a> {
     pub identity: CatalogIdentity<'a>,
     pub now: Time,
     pub(super) release: GardenerRelease,
-    images: BTreeMap<&'a str, usize>,
-    versions: BTreeMap<(&'a str, &'a str), usize>,
-    volume_types: BTreeMap<&'a str, usize>,
-    regions: BTreeMap<&'a str, usize>,
-    kubernetes: BTreeMap<&'a str, usize>,
+    images: HashMap<&'a str, usize>,
+    versions: HashMap<(&'a str, &'a str), usize>,
+    volume_types: HashMap<&'a str, usize>,
+    regions: HashMap<&'a str, usize>,
+    kubernetes: HashMap<&'a str, usize>,
     /// Kubelet constraints by image version index. `None` if the constraint does not parse.
     constraints: BTreeMap<usize, Option<Constraint>>,
     /// The Kubernetes versions that are active.
@@ -41,6 +43,8 @@ pub struct ProfileCatalog<'a> {
     boot_index: OnceLock<BootIndex>,
     /// Whether a pool may be unbootable, by machine type class, hardware group and version.
     boot_conflicts: Memo<(MachineClassId, usize, usize), bool>,
+    /// The machine types that resemble an unknown name.
+    similar_machines: Memo<String, Vec<usize>>,
     /// The index of `providerConfig`, if the caller has built one.
     pub provider_images: Option<&'a Catalog<'a, 'a>>,
 }
@@ -99,6 +103,7 @@ impl<'a> ProfileCatalog<'a> {
             constraints: constraints.collect(),
             boot_index: OnceLock::new(),
             boot_conflicts: Memo::with_capacity(versions.len() * matcher.machines().len()),
+            similar_machines: Memo::unbounded(),
             provider_images: None,
             active: profile
                 .kubernetes_versions
@@ -140,6 +145,18 @@ impl<'a> ProfileCatalog<'a> {
     /// Looks up a machine type.
     pub fn find_machine(&self, name: &str) -> Option<&'a IndexedMachineType<'a, 'a>> {
         self.machine(name).map(|index| self.machine_at(index))
+    }
+
+    /// Runs `search` once for each unknown `name`, because many Shoots have the same typo.
+    pub fn list_similar_machines(
+        &self,
+        name: &str,
+        search: impl FnOnce() -> Vec<&'a str>,
+    ) -> Vec<&'a str> {
+        let indexes = self.similar_machines.get_or_compute(name.to_owned(), || {
+            search().into_iter().filter_map(|name| self.machine(name)).collect()
+        });
+        indexes.into_iter().map(|index| *self.machine_at(index).machine_type.name).collect()
     }
 
     /// Returns the index of an image.
@@ -304,8 +321,9 @@ fn find_unavailable_zones<'a, 'z>(
 }
 
 /// Maps each key to the index of its first occurrence.
-pub(super) fn index_by_key<K: Ord>(keys: impl Iterator<Item = K>) -> BTreeMap<K, usize> {
-    let mut indexes = BTreeMap::new();
+pub(super) fn index_by_key<K: Eq + Hash>(keys: impl Iterator<Item = K>) -> HashMap<K, usize> {
+    let mut indexes = HashMap::default();
+    indexes.reserve(keys.size_hint().0);
     for (index, key) in keys.enumerate() {
         indexes.entry(key).or_insert(index);
     }

@@ -60,6 +60,9 @@ pub struct AdmissionRequest<'r, 'o, 'a> {
     pub project: Option<&'r str>,
     /// A Quota that the Shoot's binding lists, if that is known.
     pub quota: Option<BindingQuota<'r>>,
+    /// Whether a request that differs only in what a `ValidationKey` ignores got
+    /// [`AdmissionDecision::is_valid_twin`].
+    pub has_valid_twin: bool,
     pub extension: ExtensionInputs<'r, 'o, 'a>,
     pub gates: Gates,
     pub preview: Preview,
@@ -78,6 +81,8 @@ pub struct AdmissionDecision<'a> {
     pub validation: ValidationOutcome,
     pub uncertain: Vec<UncertainViolation>,
     pub hazards: Vec<Hazard>,
+    /// Whether the checks that a twin of this Shoot can skip have found nothing.
+    pub is_valid_twin: bool,
 }
 
 /// Runs every stage of the request, including those that the server would not reach.
@@ -142,11 +147,14 @@ pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionD
     let environment = ShootEnvironment {
         project: request.project,
         quota: request.quota,
+        has_valid_twin: request.has_valid_twin,
         preview: request.preview,
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),
     };
     let validated = validate_in_environment(validation_request, new.profile.catalog(), environment);
+    let is_valid_twin =
+        validated.is_empty() && reached.borrow().is_empty() && deferred.borrow().is_empty();
     extension_errors.extend(reached.take());
     // A later stage may repeat a comparison, and report the same value under another path.
     let is_new = |error: &ShootError<'_>| {
@@ -160,6 +168,7 @@ pub fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionD
         validation: validated.outcome,
         uncertain: validated.uncertain,
         hazards: validated.hazards,
+        is_valid_twin,
     }
 }
 

@@ -1,6 +1,6 @@
 //! The inputs of Shoot admission: the profile and the old object.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use cpcap_base::model::shoot::{Shoot, Worker};
 
@@ -45,7 +45,7 @@ pub struct StoredShoot<'a> {
     pub shoot: Shoot<'a>,
     /// Whether mutation is known to have succeeded. Otherwise the defaults may be incomplete.
     pub admitted: bool,
-    by_name: BTreeMap<&'a str, usize>,
+    by_name: HashMap<&'a str, usize>,
 }
 
 impl<'a> StoredShoot<'a> {

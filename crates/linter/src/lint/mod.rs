@@ -4,6 +4,7 @@
 
 mod by_profile;
 pub(crate) mod causes;
+mod clean_shoots;
 mod cloud_profile;
 mod conflicts;
 mod cross_object;

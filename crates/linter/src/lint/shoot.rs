@@ -18,11 +18,13 @@ use cpcap_base::finding::{Finding, Stage};
 use cpcap_base::model::shoot::Shoot;
 use cpcap_base::model::time::Time;
 use cpcap_gardener::maintenance::{Maintenance, PlanCache};
+use cpcap_gardener::shoot::validation::ValidationKey;
 use cpcap_gardener::shoot::{
     self, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
     ProfileCatalog, ShootError, ShootRequest, SubmittedShoot, decide_admission,
 };
 
+use super::clean_shoots::{CleanShoots, RequestKey};
 use super::shoot_forecast::add_forecast_warnings;
 use super::shoot_hazards::add_hazards;
 use super::shoot_validation::{add_violations, is_stored};
@@ -44,6 +46,7 @@ pub(super) struct ShootLintContext<'a> {
     pub(super) image_lookups: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
     pub(super) ambiguities: &'a ProfileAmbiguities<'a>,
     pub(super) projects: &'a ProjectFacts<'a>,
+    pub(super) clean: &'a CleanShoots<'a>,
     /// Whether an unreadable document may contain a profile.
     pub(super) hides_profiles: bool,
 }
@@ -204,6 +207,20 @@ pub(super) fn lint_shoot<'a>(
         (None, Some(_)) => PreviousShoot::Identical,
         (None, None) => PreviousShoot::Absent,
     };
+    let quota = profiles.projects.find_quota(item.into());
+    let key = match profile {
+        ProfileLookup::Known(..) if old.is_none() && quota.is_none() && gaps.if_any().is_none() => {
+            profile_index.zip(ValidationKey::new(item.cursor()))
+        }
+        _ => None,
+    };
+    let key = key.map(|(profile, manifest)| RequestKey {
+        manifest,
+        profile,
+        is_json: item.document.json,
+        is_create: create,
+    });
+    let has_valid_twin = key.is_some_and(|key| profiles.clean.contains(&key));
     let decision = decide_admission(AdmissionRequest {
         preview: settings.preview,
         new: SubmittedShoot {
@@ -215,12 +232,16 @@ pub(super) fn lint_shoot<'a>(
         previous,
         is_create: create,
         project: profiles.projects.find(*item.object.meta.namespace),
-        quota: profiles.projects.find_quota(item.into()),
+        quota,
+        has_valid_twin,
         extension,
         gates: settings.gates,
         deployment,
         now: settings.now,
     });
+    if let Some(key) = key.filter(|_| !has_valid_twin && decision.is_valid_twin) {
+        profiles.clean.insert(key);
+    }
     let is_blocked =
         matches!(previous, PreviousShoot::Identical) && !decision.rejections().is_empty();
     let admitted = &decision.admitted;

@@ -14,6 +14,7 @@ use cpcap_base::source::FileId;
 use cpcap_base::threads;
 use cpcap_base::yaml::YamlDocument;
 
+use super::clean_shoots::CleanShoots;
 use super::decisions::Purpose;
 use super::document_rules::run_document_rules;
 use super::object::{lint_object, lint_patch};
@@ -144,6 +145,7 @@ impl<'a> ObjectLinter<'_, 'a> {
             maintenance: &shoot::build_planners(matchers, self.settings.now),
             image_lookups,
             projects: self.projects,
+            clean: &CleanShoots::default(),
             hides_profiles: snapshot.input.hides_profiles() || snapshot.context.hides_profiles(),
         };
         let run = LintContext {

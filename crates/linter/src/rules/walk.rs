@@ -1,8 +1,6 @@
 //! Visitors over the entries of a CloudProfile, with the field paths that the API server prints.
 //! For a view, only the validated [`ValidatedPart`] is visited.
 
-use std::collections::HashSet;
-
 use cpcap_base::model::cloudprofile::{
     Capability, CloudProfile, ExpirableVersion, Flavor, MachineImage, MachineImageVersion,
     MachineType, VolumeType,
@@ -10,6 +8,7 @@ use cpcap_base::model::cloudprofile::{
 use cpcap_base::model::path::Path;
 use cpcap_base::release::{Behavior, GardenerRelease};
 use cpcap_gardener::capability::Definition;
+use foldhash::HashSet;
 
 use crate::rules::{ProfileView, ValidatedPart, messages, paths};
 
@@ -193,7 +192,7 @@ pub(super) fn first_machine_types<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
-    let mut seen = HashSet::new();
+    let mut seen = HashSet::default();
     machine_types(scope, |path, machine_type| {
         if seen.insert(*machine_type.name) {
             visit(path, machine_type);
@@ -208,7 +207,7 @@ pub(super) fn validated_volume_types<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'a VolumeType<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    let mut seen = HashSet::new();
+    let mut seen = HashSet::default();
     let types = &profile.volume_types;
     let count = types.iter().take_while(|volume_type| seen.insert(*volume_type.name)).count();
     visit_list(part, &part.root().field("volumeTypes"), &types[..count], &mut visit);

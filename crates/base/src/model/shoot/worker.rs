@@ -35,9 +35,6 @@ pub struct Worker<'t> {
     pub provider_config: Option<Box<ProviderConfig<'t>>>,
 }
 
-/// The fields of most pools.
-const COMMON_FIELDS: &[&str] = &["name", "minimum", "maximum", "machine", "volume", "zones"];
-
 /// The machine image of a worker pool.
 #[derive(Clone, Copy, Debug)]
 pub struct WorkerImage<'t> {
@@ -114,16 +111,15 @@ impl UpdateStrategy {
 
 impl<'t> Worker<'t> {
     pub(super) fn read(worker: Cursor<'t>) -> Self {
-        let rare = worker.beside(COMMON_FIELDS);
         let machine = worker.field("machine");
         Self {
             at: worker.at(),
             name: worker.field("name").string(),
             minimum: worker.field("minimum").integer(),
             maximum: worker.field("maximum").integer(),
-            max_surge: rare.field("maxSurge").int_or_string(),
-            max_unavailable: rare.field("maxUnavailable").int_or_string(),
-            update_strategy: rare.field("updateStrategy").optional_string(),
+            max_surge: worker.field("maxSurge").int_or_string(),
+            max_unavailable: worker.field("maxUnavailable").int_or_string(),
+            update_strategy: worker.field("updateStrategy").optional_string(),
             machine_type: machine.field("type").string(),
             image: machine.field("image").object(WorkerImage::read),
             image_config: box_section(ProviderConfig::read(machine.field("image"))),
@@ -131,11 +127,11 @@ impl<'t> Worker<'t> {
             secure_boot: machine.field("secureBoot").boolean(),
             gpu: machine.field("gpu").object(|gpu| gpu.field("type").string()),
             volume: worker.field("volume").object(Volume::read),
-            data_volumes: rare.field("dataVolumes").list(Volume::read),
+            data_volumes: worker.field("dataVolumes").list(Volume::read),
             zones: worker.field("zones").list(Cursor::string),
-            kubernetes: box_section(rare.field("kubernetes").object(WorkerKubernetes::read)),
-            cri: rare.field("cri").object(WorkerCri::read),
-            provider_config: box_section(ProviderConfig::read(rare)),
+            kubernetes: box_section(worker.field("kubernetes").object(WorkerKubernetes::read)),
+            cri: worker.field("cri").object(WorkerCri::read),
+            provider_config: box_section(ProviderConfig::read(worker)),
         }
     }
 

@@ -128,16 +128,22 @@ impl<'s> FastParser<'s> {
     }
 
     /// Completes a pending value that turned out to be empty.
+    #[inline(always)]
     fn finish_empty_value(&mut self) -> Result<(), FallbackReason> {
         match std::mem::replace(&mut self.expected, ExpectedNode::Nothing) {
             ExpectedNode::Nothing => Ok(()),
             ExpectedNode::Item => Err("a dash without anything"),
             ExpectedNode::Value(_) if self.anchor.is_some() => Err("an anchor without a value"),
             ExpectedNode::Value(offset) => {
-                self.push_scalar(Cow::Borrowed(""), Style::Plain, offset, offset);
+                self.push_empty_value(offset);
                 Ok(())
             }
         }
+    }
+
+    #[cold]
+    fn push_empty_value(&mut self, offset: usize) {
+        self.push_word(offset, offset);
     }
 
     /// Parses a line: a new entry, or the pending value of the previous line.
@@ -183,6 +189,16 @@ impl<'s> FastParser<'s> {
         if dash {
             return self.dashes(offset, column);
         }
+        if let Some(colon) = self.find_word_key(offset) {
+            self.push_word(offset, colon);
+            return self.value(colon);
+        }
+        self.other_pair(offset)
+    }
+
+    /// Parses a pair whose key is not one word.
+    #[inline(never)]
+    fn other_pair(&mut self, offset: usize) -> Result<(), FallbackReason> {
         let (text, style, end, colon) = self.scalar(offset)?;
         let colon = colon.ok_or("a line without a key")?;
         self.pair(text, style, offset, end, colon)
@@ -207,6 +223,16 @@ impl<'s> FastParser<'s> {
 
     /// Reads the node after a dash, or on a line of its own after a key or a dash.
     fn item(&mut self, offset: usize, column: usize) -> Result<(), FallbackReason> {
+        let Some(colon) = self.find_word_key(offset) else {
+            return self.other_item(offset, column);
+        };
+        self.open(false, offset, column)?;
+        self.push_word(offset, colon);
+        self.value(colon)
+    }
+
+    #[inline(never)]
+    fn other_item(&mut self, offset: usize, column: usize) -> Result<(), FallbackReason> {
         match self.bytes.get(offset) {
             Some(b'&') => {
                 let offset = self.read_anchor(offset)?;
@@ -230,7 +256,6 @@ impl<'s> FastParser<'s> {
     }
 
     /// Parses a key, and its value if that starts on the same line.
-    #[inline(always)]
     fn pair(
         &mut self,
         key: Cow<'s, str>,
@@ -243,7 +268,16 @@ impl<'s> FastParser<'s> {
             return Err("a long key");
         }
         self.push_scalar(key, style, start, end);
+        self.value(colon)
+    }
+
+    /// Parses the value after a colon, if it starts on the same line.
+    #[inline(always)]
+    fn value(&mut self, colon: usize) -> Result<(), FallbackReason> {
         let mut offset = self.skip_spaces(colon + 1);
+        if self.word_value(offset) {
+            return Ok(());
+        }
         if self.bytes.get(offset) == Some(&b'&') {
             offset = self.read_anchor(offset)?;
         }
@@ -277,6 +311,7 @@ impl<'s> FastParser<'s> {
     }
 
     /// A value that begins on the line of its key or dash, and is not a block collection.
+    #[inline(never)]
     fn node(&mut self, offset: usize) -> Result<(), FallbackReason> {
         let column = self.frames.last().map_or(0, |frame| frame.column);
         match self.bytes.get(offset) {

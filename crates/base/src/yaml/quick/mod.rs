@@ -5,6 +5,7 @@ mod block;
 mod bytes;
 mod flow;
 mod scalar;
+mod words;
 
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -84,7 +85,7 @@ pub(super) fn parse_chunk(text: &str, chunk: Span) -> Result<YamlDocument<'_>, F
 }
 
 impl<'s> FastParser<'s> {
-    #[inline]
+    #[inline(always)]
     fn push(&mut self, id: NodeId) {
         self.pending.push(id);
         if self.anchor.is_some() {
@@ -135,9 +136,9 @@ impl<'s> FastParser<'s> {
         };
         let mut span = self.tree.span(frame.id);
         span.end = end.max(span.end);
-        self.tree.set_children(frame.id, children, span);
+        let has_distinct_keys = self.tree.set_children(frame.id, children, span);
         self.pending.truncate(frame.first);
-        if !frame.sequence && !merge::check_keys(&mut self.tree, frame.id, &mut self.problems) {
+        if !has_distinct_keys && !merge::check_keys(&mut self.tree, frame.id, &mut self.problems) {
             self.merging.push(frame.id);
         }
     }

@@ -92,7 +92,7 @@ fn validate_versions_after_switch(context: &ValidationContext<'_, '_>) {
     }
 }
 
-fn validate_name_length(context: &ValidationContext<'_, '_>) {
+pub(super) fn validate_name_length(context: &ValidationContext<'_, '_>) {
     if !context.request.is_create {
         return;
     }

@@ -68,6 +68,8 @@ pub(crate) struct ShootEnvironment<'a> {
     /// The CloudProfile's `providerConfig`.
     pub profile_config: Option<Cursor<'a>>,
     pub preview: Preview,
+    /// Whether a Shoot with the same [`super::ValidationKey`] had no violations.
+    pub has_valid_twin: bool,
     pub run_profile_check: Option<&'a ProfileCheckRunner<'a>>,
 }
 

@@ -5,7 +5,6 @@
 //! type) suppresses the rest of the current check. Checks therefore need not list their inputs.
 
 use std::cell::{Cell, RefCell};
-use std::collections::HashMap;
 use std::fmt::Display;
 
 use cpcap_base::config::Preview;
@@ -17,6 +16,7 @@ use cpcap_base::release::GardenerRelease;
 use cpcap_base::revisions::Revisions;
 use cpcap_base::secrets::{ManifestText, ValueContext};
 use cpcap_base::yaml::{NodeId, NodeValue};
+use foldhash::HashMap;
 use serde_json::Value as Json;
 
 use super::unknown_values::{UnknownTree, UnknownValues};
@@ -126,8 +126,11 @@ impl<'a> ViolationCollector<'a> {
         check: impl FnOnce(),
     ) {
         let start: usize = self.count();
-        let to: FieldPath = to.into();
         self.isolate(check);
+        if self.count() == start {
+            return;
+        }
+        let to: FieldPath = to.into();
         for violation in &mut self.violations.borrow_mut()[start..] {
             if let Some(rest) = violation.reported_path.below(&from.path()) {
                 violation.reported_path = to.clone().join(&FieldPath::of(rest));
@@ -249,14 +252,21 @@ impl<'a> ShootField<'a> {
     }
 
     /// Like [`get`](Self::get), but `None` if the field is absent or null.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn find(&self, names: &'static str) -> Option<Self> {
-        Some(self.get(names)).filter(Self::is_set)
+        if self.lacks(names) { None } else { Some(self.get(names)).filter(Self::is_set) }
     }
 
-    #[inline]
+    #[inline(always)]
     pub(crate) fn has(&self, names: &'static str) -> bool {
-        self.get(names).is_set()
+        !self.lacks(names) && self.get(names).is_set()
+    }
+
+    /// A quick test for a field that is known to be absent, as most are.
+    #[inline(always)]
+    fn lacks(&self, names: &'static str) -> bool {
+        let first = split_path(names).0;
+        self.unknown.is_none() && !first.is_empty() && !self.cursor.may_have(first)
     }
 
     /// Looks up a map key, which may contain dots.

@@ -125,7 +125,7 @@ fn validate_sections(context: &ValidationContext<'_, '_>) {
 fn validate_purpose(context: &ValidationContext<'_, '_>) {
     let purpose = context.new.spec.get("purpose");
     if purpose.text() == "infrastructure"
-        && !matches!(context.new.metadata.get("namespace").text(), "" | "garden")
+        && !super::twins::may_be_garden(context.new.metadata.get("namespace").text())
     {
         purpose.unsupported("can be `infrastructure` only in the `garden` namespace");
     }

@@ -33,7 +33,7 @@ pub(super) fn effective_name(metadata: ShootField<'_>) -> (ShootField<'_>, Cow<'
     (name, name.text().into())
 }
 
-fn validate_name(context: &ValidationContext<'_, '_>) {
+pub(super) fn validate_name(context: &ValidationContext<'_, '_>) {
     let (field, name) = effective_name(context.new.metadata);
     if name.is_empty() {
         field.required("is required");

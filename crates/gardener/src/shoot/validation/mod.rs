@@ -30,6 +30,7 @@ mod references;
 mod rotation;
 mod self_hosted;
 mod table;
+mod twins;
 mod uncertain;
 mod unknown_values;
 mod update;
@@ -48,12 +49,13 @@ pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub(crate) use context::{ShootRevision, ValidationRequest};
 pub use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
+pub use twins::ValidationKey;
 pub use uncertain::UncertainViolation;
 pub use unknown_values::UnknownValues;
 pub use violation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
 /// The violations of a Shoot, and their effect on the profile-related checks.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct ValidationOutcome {
     pub violations: Vec<Violation>,
     /// The spec of a Shoot in deletion changed, so the server skips its other update rules.
@@ -63,10 +65,17 @@ pub struct ValidationOutcome {
 }
 
 /// A [`ValidationOutcome`], and the warnings that do not come from the API server.
+#[derive(Default)]
 pub(super) struct ValidationResult {
     pub outcome: ValidationOutcome,
     pub uncertain: Vec<UncertainViolation>,
     pub hazards: Vec<Hazard>,
+}
+
+impl ValidationResult {
+    pub(super) fn is_empty(&self) -> bool {
+        self.outcome.violations.is_empty() && self.uncertain.is_empty() && self.hazards.is_empty()
+    }
 }
 
 /// Runs every phase of the request, including those that the server would not reach.
@@ -78,6 +87,13 @@ pub(super) fn validate_in_environment(
     let collector = request.build_collector(environment.preview);
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
+    if environment.has_valid_twin {
+        context.run(twins::NAME_CHECKS);
+        if collector.take().is_empty() {
+            return ValidationResult::default();
+        }
+        collector.begin(ValidationPhase::Static);
+    }
     context.run(&[
         pools::validate_provider_type,
         pools::validate_pools,

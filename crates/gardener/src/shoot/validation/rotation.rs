@@ -21,7 +21,7 @@ pub(super) fn warn_about_rotation(context: &ValidationContext<'_, '_>) {
         let violation = context.new.metadata.get("name").flag(OverdueRotation, "");
         violation
             .reported_as(field)
-            .related(field, "stored status")
+            .related(field, "live status")
             .help(help)
             .update(|violation| violation.message = message);
     };

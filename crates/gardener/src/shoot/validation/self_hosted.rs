@@ -48,7 +48,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
         shoot.spec.get("seedName").invalid(Conflict, "must not be set on a self-hosted Shoot");
     }
     let namespace = shoot.metadata.get("namespace");
-    if !matches!(namespace.text(), "" | "garden") {
+    if !super::twins::may_be_garden(namespace.text()) {
         namespace.invalid(Conflict, "must be `garden` for a self-hosted Shoot");
     }
     context.run(&[validate_update_strategies, validate_total_minimum]);

@@ -48,7 +48,7 @@ pub(crate) fn find_configured(source: &ManifestSource) -> Option<&'static dyn De
 /// Returns whether a file is worth parsing for the objects of a deployer.
 pub(crate) fn has_deployer_marker(text: &str) -> bool {
     let mut markers = DEPLOYERS.iter().flat_map(|deployer| deployer.markers());
-    markers.any(|marker| text.contains(marker))
+    markers.any(|marker| memchr::memmem::find(text.as_bytes(), marker.as_bytes()).is_some())
 }
 
 pub(crate) fn is_source_object(object: &Value) -> bool {

@@ -53,6 +53,8 @@ const MAX_SEARCHES: usize = 32;
 const MAX_MISTAKES: usize = 500;
 /// If no guess at a missing field explains anything in this many entries, similar ones get no trial.
 const MAX_FAILED_GUESSES: usize = 2;
+/// The maximum number of names in one field that are tried as the right spelling of a definition.
+const MAX_MISSPELLED_DEFINITIONS: usize = 3;
 /// The maximum number of fields that an unknown key is tried as.
 const MAX_ABSENT_FIELDS: usize = 4;
 
@@ -223,6 +225,15 @@ impl<'a> Stages<'_, 'a> {
             .flat_map(|(index, finding)| self.spellings.propose_definitions(index, finding));
         let mut proposals: Vec<Proposal> = proposals.collect();
         proposals.dedup_by(|next, first| next.repair == first.repair);
+        // Each needs a trial of its own. If many names of one list are unknown, the references are
+        // more likely to be wrong than as many definitions.
+        let mut names: HashMap<_, HashSet<_>> = HashMap::new();
+        proposals.retain(|proposal| {
+            let finding = &self.tracer.findings[proposal.finding];
+            let tried = names.entry((finding.rule, finding.field.pattern())).or_default();
+            let name = read_name(finding.place, self.snapshot.sources);
+            tried.len() < MAX_MISSPELLED_DEFINITIONS && tried.insert(name) || tried.contains(&name)
+        });
         self.tracer.try_all(proposals);
     }
 

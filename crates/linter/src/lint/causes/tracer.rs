@@ -285,18 +285,23 @@ impl<'a, 'o> Tracer<'a, 'o> {
     }
 
     /// Drops the proposals that could remove no finding but their own, such as that for the only
-    /// error of a Shoot. `check` still tries them.
+    /// error of a Shoot, or for the same error in each of its pools. `check` still tries them.
     fn drop_needless(&mut self, proposals: &mut Vec<Proposal>) {
-        let mut counts: HashMap<Document, usize> = HashMap::new();
+        let mut kinds = HashMap::new();
+        let mut places = HashSet::new();
+        let mut mixed = HashSet::new();
         let mut total = 0;
-        for (finding, state) in self.findings.iter().zip(&self.states) {
-            if *state == State::Open {
-                *counts.entry(locate(finding)).or_default() += 1;
-                total += 1;
+        for (_, finding) in self.list_unconfirmed() {
+            let kind = (finding.rule, finding.field.last_name());
+            let first = *kinds.entry(locate(finding)).or_insert(kind);
+            // The findings for the aliases of one anchor have the same place.
+            if !places.insert(finding.place) || first != kind {
+                mixed.insert(locate(finding));
             }
+            total += 1;
         }
         let is_needless = |proposal: &mut Proposal| {
-            let is_alone = counts.get(&locate(&self.findings[proposal.finding])) == Some(&1);
+            let is_alone = !mixed.contains(&locate(&self.findings[proposal.finding]));
             proposal.basis != Basis::MisspelledDefinition
                 && (total == 1 || is_alone && self.edits_shoot(proposal))
         };

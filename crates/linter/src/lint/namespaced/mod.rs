@@ -326,8 +326,7 @@ fn validate_with_parent<'a>(
     let mut later = Vec::new();
     match stage {
         Some(ChildAdmissionStep::Kubernetes) => {
-            AdmissionView::new(own, parent)
-                .go_on(|view| later.append(&mut run_admission_rules(view)));
+            later = run_admission_rules(&AdmissionView::new(own, parent).go_on());
             later.retain(|finding| finding.error_type.is_some() && !findings.contains(finding));
             later.append(&mut added);
             later.append(&mut merged);

@@ -85,21 +85,12 @@ impl<'a> AdmissionView<'a> {
         })
     }
 
-    /// Visits the errors hidden behind the first rejected Kubernetes version: the other versions,
-    /// then the images.
-    pub(crate) fn go_on(mut self, mut visit: impl FnMut(&Self)) {
-        let others = self.family.as_ref().map_or_else(Vec::new, |family| {
-            kubernetes::validate_versions(family, self.own.settings.now).skip(1).collect()
-        });
-        for problem in others {
-            self.kubernetes = Some(problem);
-            visit(&self);
-        }
+    /// Returns the view of the errors in images, which a rejected Kubernetes version hides.
+    pub(crate) fn go_on(mut self) -> Self {
         self.kubernetes = None;
-        self.overrides = self
-            .family
-            .as_ref()
-            .map_or_else(Vec::new, |family| overrides::validate_overrides(self.own, family));
-        visit(&self);
+        if let Some(family) = &self.family {
+            self.overrides = overrides::validate_overrides(self.own, family);
+        }
+        self
     }
 }

@@ -22,7 +22,6 @@ pub mod unknown_field;
 pub(crate) mod unknown_group;
 mod unknown_kind;
 mod unknown_version;
-mod walk;
 mod wrapped_flavor;
 pub mod wrong_type;
 

@@ -1,8 +1,6 @@
-use cpcap_base::model::schema::{self, Shape};
+use cpcap_base::model::shape::{ExpectedType, Suspicion};
 use cpcap_base::source::Span;
-use cpcap_base::yaml::NodeValue;
 
-use crate::rules::schema::walk;
 use crate::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
@@ -17,27 +15,17 @@ rule! {
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;
-    let Some(root) = schema::root(view.item.object.kind.as_str()) else {
-        return;
-    };
-    if !tree.has_null_items() {
-        return;
-    }
-    walk::visit_values(tree, view.item.object.node, root, None, &mut |visit| {
-        if visit.key.is_some()
-            || tree.value(visit.node) != NodeValue::Null
-            || visit.node == view.item.object.node
-        {
-            return;
-        }
-        let decoded = match visit.shape {
-            Shape::Object(_) => "an empty object",
-            Shape::Map(_) => "an empty map, meaning a flavor without capabilities",
-            Shape::List(_) => "an empty list",
-            Shape::String => "an empty string",
-            _ => return,
+    for entry in &view.item.suspicious {
+        let decoded = match entry.kind {
+            Suspicion::NullEntry(ExpectedType::Object) => "an empty object",
+            Suspicion::NullEntry(ExpectedType::Map) => {
+                "an empty map, meaning a flavor without capabilities"
+            }
+            Suspicion::NullEntry(ExpectedType::List) => "an empty list",
+            Suspicion::NullEntry(ExpectedType::String) => "an empty string",
+            _ => continue,
         };
-        let span = tree.span(visit.node);
+        let span = tree.span(entry.node);
         // The span is empty, so point at the preceding dash.
         let dash = (span.start as usize).checked_sub(1).filter(|offset| {
             span.is_empty() && view.item.text.as_bytes().get(*offset) == Some(&b'-')
@@ -46,11 +34,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             FindingBuilder::new(
                 span,
-                visit.path,
+                &entry.field,
                 format!("this list entry is null, which the API server reads as {decoded}"),
             )
-            .summary(format!("`{}` is null", visit.path))
+            .summary(format!("`{}` is null", entry.field))
             .help("remove the entry, or complete it"),
         );
-    });
+    }
 }

@@ -24,12 +24,13 @@ const MAX_LISTED: usize = 5;
 
 pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<FindingBuilder> {
     let machine_types = &view.catalog()?.profile().machine_types;
-    let all_names: Vec<&str> =
-        machine_types.iter().map(|machine_type| *machine_type.name).collect();
+    let list_names = || machine_types.iter().map(|machine_type| *machine_type.name);
     // Without a known machine type, the architecture is only a default, and says nothing.
     let written = view.error.worker.and_then(|index| view.written.workers.get(index));
     let has_architecture = written.is_some_and(|pool| pool.architecture.is_some());
-    let mut nearest = messages::closest_matches(view.value(), all_names.iter().copied());
+    let mut nearest = view.catalog()?.list_similar_machines(view.value(), || {
+        messages::closest_matches(view.value(), list_names())
+    });
     if has_architecture && nearest.iter().any(|name| compatible.contains(name)) {
         nearest.retain(|name| compatible.contains(name));
     }
@@ -44,12 +45,9 @@ pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<Findin
         .summarize(format!("{uses}, which the profile lacks"));
     let help = if !has_architecture
         && !view.catalog()?.matcher.vocabulary().is_empty()
-        && !all_names.is_empty()
+        && !machine_types.is_empty()
     {
-        format!(
-            "{near}available: {}",
-            messages::quoted_short_list(all_names.into_iter(), MAX_LISTED)
-        )
+        format!("{near}available: {}", messages::quoted_short_list(list_names(), MAX_LISTED))
     } else if compatible.is_empty() {
         format!("{near}no machine type is available for the pool's architecture and zones")
     } else {

@@ -187,7 +187,7 @@ fn validate_architecture(architecture: ShootField<'_>) {
         && let Some(meant) = ARCHITECTURES.iter().find(|name| **name == meant)
     {
         violation
-            .help(format!("did you mean `{meant}`?"))
+            .help(format!("did you mean `{meant}`? supported values: {}", ARCHITECTURES.join(", ")))
             .remedy(Some(Remedy::ReplaceValue(meant)));
     }
 }
