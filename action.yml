@@ -11,7 +11,7 @@ inputs:
     description: Files, directories and globs for `lint`, one per line. `check` always reads the whole repository
     default: .
   rendered-old:
-    description: The output of your own renderer for the base, as `[LANDSCAPE=]PATH`, one per line. Selects `check --rendered`
+    description: The output of your own renderer for the base revision, as `[LANDSCAPE=]PATH`, one per line. Selects `check --rendered`
     default: ""
   rendered-new:
     description: The output for the change, with one line for each line of `rendered-old`

@@ -77,9 +77,7 @@ impl FromArgMatches for Invocation {
                 commands: LazyLock::new(Cli::command),
             });
         }
-        // These write several formats in one run, each to its own file.
-        let writes_files = matches!(command, CliCommand::Lint(_) | CliCommand::Check(_));
-        let output = if writes_files { None } else { read_output_file(options)? };
+        let output = read_output_file(name, options)?;
         Ok(Self { command, output })
     }
 

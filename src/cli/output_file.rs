@@ -10,13 +10,17 @@ use cpcap_input::inputs::has_manifest_extension;
 
 use super::destination::{confine_output, warn_about_format_name};
 
-/// `lint` and `check` write several formats in one run, and have their own option.
 const ID: &str = "output_file";
+
+/// These commands write several formats in one run, and have their own option.
+fn writes_own_files(command: &str) -> bool {
+    matches!(command, "lint" | "check")
+}
 
 /// Adds `--output` to a command that has `--format`.
 pub(super) fn add_output_option(command: Command) -> Command {
     let has = |id: &str| command.get_arguments().any(|option| option.get_id() == id);
-    if !has("format") || has("output") {
+    if !has("format") || writes_own_files(command.get_name()) {
         return command;
     }
     let option = Arg::new(ID)
@@ -32,7 +36,13 @@ pub(super) fn add_output_option(command: Command) -> Command {
 }
 
 /// Returns the file that a call names for its output.
-pub(super) fn read_output_file(matches: &ArgMatches) -> Result<Option<PathBuf>, Error> {
+pub(super) fn read_output_file(
+    command: &str,
+    matches: &ArgMatches,
+) -> Result<Option<PathBuf>, Error> {
+    if writes_own_files(command) {
+        return Ok(None);
+    }
     // A command that lacks the option is an error only for the debug build of clap.
     let output = matches.try_get_one::<PathBuf>(ID).ok().flatten();
     let format = matches.try_get_raw("format").ok().flatten().and_then(|mut values| values.next());

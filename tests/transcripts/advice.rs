@@ -6,7 +6,7 @@ use clap::CommandFactory;
 use regex::Regex;
 
 /// Values for the placeholders that would not parse.
-const PLACEHOLDERS: [(&str, &str); 2] = [("KIND", "machine-type"), ("NAME", "shoot")];
+const PLACEHOLDERS: &[(&str, &str)] = &[("KIND", "machine-type"), ("NAME", "shoot")];
 
 /// A command in backticks must be on one line, so that it can be pasted.
 static COMMAND: LazyLock<Regex> = LazyLock::new(|| Regex::new("`(cpcap [^`]*)`").unwrap());

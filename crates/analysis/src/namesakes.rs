@@ -113,7 +113,7 @@ pub fn describe_candidates(shoot: &DecodedObject<'_>, candidates: &[&DecodedObje
         "without the {}, cpcap cannot tell whether this is {} {}",
         find_unknown_key(shoot),
         match candidates {
-            [_] => "the stored Shoot",
+            [_] => "the live Shoot",
             _ => "one of the live Shoots",
         },
         join_truncated(names, MAX_LISTED, MAX_LISTED)

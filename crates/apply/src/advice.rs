@@ -144,7 +144,7 @@ pub(super) fn point_to_old_manifests<'a>(results: &mut [SimulatedObject<'a>], st
                 label.clone_from(twin);
             } else {
                 finding.help = Some(
-                    "only the stored profile has this entry. Add it to the manifest, or use a \
+                    "only the live profile has this entry. Add it to the manifest, or use a \
                      current export if it has been removed since"
                         .to_owned(),
                 );

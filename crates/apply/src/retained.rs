@@ -186,7 +186,7 @@ fn describe_fix(fields: &[StaleField], mode: ApplyMode) -> String {
     let fix = match fields {
         // Server-side apply does not remove a field that another manager owns.
         [field] if field.default.is_null() && mode.is_server_side() => format!(
-            "Remove `{}` from the stored object first, for example with `kubectl edit`",
+            "Remove `{}` from the live object first, for example with `kubectl edit`",
             name(field)
         ),
         [field] if field.default.is_null() => format!("Set `{}: null` to remove it", name(field)),
@@ -203,7 +203,7 @@ fn describe_fix(fields: &[StaleField], mode: ApplyMode) -> String {
         }
     };
     let deployer = name_deployer(mode);
-    format!("{deployer} keeps a stored value that the manifest omits. {fix}")
+    format!("{deployer} keeps a live value that the manifest omits. {fix}")
 }
 
 /// Points to a list entry that only the stored object has.
@@ -245,11 +245,11 @@ fn explain_entry(
     let name = quoted(name);
     finding.related.push(Label {
         place: Place { file: export.file, span: stored.field(key).string().span },
-        text: format!("{name} is only in the stored object"),
+        text: format!("{name} is only in the live object"),
     });
     let mut help = format!(
         "{} keeps an entry that it did not create. Add {name} to the manifest, or remove it from \
-         the stored object",
+         the live object",
         name_deployer(mode)
     );
     let metadata = export.cursor().field("metadata");

@@ -238,7 +238,7 @@ impl ProfileSelection {
                 let parsed = parse_files(sources, &candidates);
                 let items = Landscape::new(&parsed).items;
                 return Err(if items.iter().any(|item| has_name(item, name)) {
-                    CliError::input(format!("`{name}` is a stored profile; {stored_advice}"))
+                    CliError::input(format!("`{name}` is a live profile; {stored_advice}"))
                 } else {
                     build_unknown_name_error(&items, name)
                 });

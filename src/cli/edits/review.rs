@@ -10,6 +10,7 @@ use cpcap_host::{Exit, Io};
 use cpcap_input::runner::LoadedInputs;
 use cpcap_input::settings;
 use cpcap_input::settings::args::SettingsArgs;
+use cpcap_linter::rules::provider::shared_artifact;
 use cpcap_ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use cpcap_output::runner_commands::escape_runner_commands;
 use cpcap_output::views::diff::ChangeReport;
@@ -35,10 +36,14 @@ impl EditCommand {
         if edits.descriptions.is_empty() {
             return Exit::Success;
         }
-        let check = |revision| self.check(loaded, edits, revision, io);
-        let (mut review, mut obstacle) = check(&edits.sources);
+        let check = |revision, flags| self.check(loaded, edits, revision, &flags, io);
+        let (mut review, mut obstacle) = check(&edits.sources, SettingsArgs::default());
         // Blank image references are expected, so the decision is about the completed edit.
-        if let Some((completed, remaining)) = edits.completed.as_ref().map(check) {
+        if let Some(completed) = &edits.completed {
+            // The references that complete it are copies, which the user will not write.
+            let ignore = vec![shared_artifact::RULE.name.to_owned()];
+            let (completed, remaining) =
+                check(completed, SettingsArgs { ignore, ..SettingsArgs::default() });
             obstacle = remaining;
             match obstacle {
                 None => review.blame_blank_references(completed),
@@ -160,6 +165,7 @@ impl EditCommand {
         loaded: &LoadedInputs<'_>,
         edits: &PendingEdits,
         revision: &Sources,
+        flags: &SettingsArgs,
         io: &Io<'_>,
     ) -> (EditReview, Option<EditObstacle>) {
         let files = edits.descriptions.keys();
@@ -168,17 +174,16 @@ impl EditCommand {
         let mut inputs = loaded.current_files();
         inputs.extend(edited.copies.values());
         let config = loaded.reader.config();
-        let flags = SettingsArgs::default();
         settings::mark_create_only(config, &inputs, &mut edited.sources);
         let settings = Settings {
             choice: settings::build_rule_selection(
-                &flags,
+                flags,
                 config,
                 &inputs,
                 &edited.sources,
                 &io.cwd,
             ),
-            level: settings::minimum_severity(&flags, config),
+            level: settings::minimum_severity(flags, config),
             silences: true,
             ..loaded.settings.clone()
         };
@@ -186,7 +191,7 @@ impl EditCommand {
             manifests: &loaded.primary,
             context: &loaded.context,
             settings: &settings,
-            deny: settings::failing_severity(&flags, config),
+            deny: settings::failing_severity(flags, config),
             policy: landscape_policy(loaded),
             may_need_server_side: self.may_need_server_side,
             is_draft: edits.missing_entries.is_some(),

@@ -34,7 +34,7 @@ impl<'a> ForecastWindow<'a> {
     }
 
     /// The versions after the window.
-    pub(crate) fn resulting_cluster(&self) -> Cluster<'a> {
+    pub fn resulting_cluster(&self) -> Cluster<'a> {
         let SimulatedWindow { cluster, plan, .. } = &self.simulated;
         if self.updates_shoot() { cluster.after(plan) } else { cluster.clone() }
     }

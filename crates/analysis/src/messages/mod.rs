@@ -357,7 +357,15 @@ pub fn advise_for_profile(call: &Call, command: &str, profile: &DecodedObject<'_
     let name = profile.object.qualified();
     let advice = call.advise(command).for_profile(profile.source, &name);
     // These edit one profile, and its file may have others.
-    if matches!(command, "add" | "retire") { advice.option("profile", &name) } else { advice }
+    let is_whole_file =
+        profile.object.prefix.is_root() && profile.document.span.len() == profile.text.len();
+    match command {
+        "add" | "retire" => advice.option("profile", &name),
+        "migrate" if profile.source.has_own_path() && !is_whole_file => {
+            advice.option("profile-name", &name)
+        }
+        _ => advice,
+    }
 }
 
 /// The error for an object that fails strict decoding.

@@ -77,6 +77,9 @@ impl PoolFilter<'_> {
                 Some(true) => matching.push((shoot, pool)),
                 Some(false) if maintained == Some(true) => _ = selection.maintained.insert(name()),
                 Some(false) => {}
+                // A pool that has no provider image in its region does not get the selected one.
+                None if choice
+                    .is_some_and(|choice| choice.chosen.is_some() && choice.problem.is_some()) => {}
                 None => _ = selection.unknown.insert(name()),
             }
         }

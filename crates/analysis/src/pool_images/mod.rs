@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use cpcap_base::model::shoot::Shoot;
 use cpcap_base::model::time::Time;
 use cpcap_gardener::capability::{ARCHITECTURE, CapabilityRow};
+use cpcap_gardener::flavor_map::{Answer, FlavorMap, MissingImage};
 use cpcap_gardener::image_selection::{ImageSelector, PoolPlacement};
 use cpcap_gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use cpcap_gardener::provider::lookup::Artifact;
@@ -17,6 +18,7 @@ use crate::Snapshot;
 use crate::landscape::DecodedObject;
 use crate::landscape::pairing::ObjectId;
 use crate::merged::visit_merged;
+use crate::messages::answers::describe_answer;
 use crate::messages::flavors::name_selection;
 use crate::resolution::effective_profile::EffectiveProfile;
 use crate::uses::maintenance_targets::{find_maintenance_targets, may_have_been_maintained};
@@ -44,6 +46,8 @@ pub struct PoolChoice {
     pub version: Option<(String, String)>,
     /// `None` if the profile has no image for the pool.
     pub chosen: Option<ChosenImage>,
+    /// Why its nodes do not start although it has an image. Only [`PoolImages::with_maintenance`] tells.
+    pub problem: Option<String>,
     /// The image of the version to which maintenance has probably updated a manifest.
     pub maintained: Option<ChosenImage>,
 }
@@ -54,10 +58,11 @@ pub struct PoolImages<'a>(HashMap<ObjectId<'a>, Vec<PoolChoice>>);
 
 impl<'a> PoolImages<'a> {
     pub fn new(snapshot: &Snapshot<'a>, shoots: &[&'a DecodedObject<'a>], now: Time) -> Self {
-        Self::with_targets(snapshot, shoots, &HashMap::new(), now)
+        Self::with_targets(snapshot, shoots, None, now)
     }
 
-    /// Also finds the images that maintenance has probably installed by `now`.
+    /// Also finds the images that maintenance has probably installed by `now`, and the pools whose
+    /// nodes do not start.
     pub fn with_maintenance(
         snapshot: &Snapshot<'a>,
         shoots: &[&'a DecodedObject<'a>],
@@ -74,13 +79,13 @@ impl<'a> PoolImages<'a> {
                     .extend(target.pool.map(|pool| ((shoot.object_id(), pool), target.version)));
             }
         }
-        Self::with_targets(snapshot, shoots, &versions, now)
+        Self::with_targets(snapshot, shoots, Some(&versions), now)
     }
 
     fn with_targets(
         snapshot: &Snapshot<'a>,
         shoots: &[&'a DecodedObject<'a>],
-        targets: &MaintainedVersions<'a>,
+        targets: Option<&MaintainedVersions<'a>>,
         now: Time,
     ) -> Self {
         let pools = visit_merged(
@@ -110,13 +115,17 @@ type MaintainedVersions<'a> = HashMap<(ObjectId<'a>, String), String>;
 fn list_pool_images<'a>(
     profile: &EffectiveProfile<'a>,
     shoots: &[&&'a DecodedObject<'a>],
-    targets: &MaintainedVersions<'a>,
+    targets: Option<&MaintainedVersions<'a>>,
     now: Time,
 ) -> Vec<Vec<PoolChoice>> {
     let matcher = Matcher::new(&profile.profile);
     let offer = profile.admission_catalog(&matcher, now);
     let catalog = profile.decoded_catalog();
     let selector = ImageSelector { matcher: &matcher, catalog: catalog.as_ref() };
+    let boot_index = targets.map(|_| profile.index_hardware(&matcher));
+    let map = boot_index.as_ref().map(|boot_index| {
+        FlavorMap::new(&matcher, profile.evidence(catalog.as_ref(), boot_index), profile.regions())
+    });
     let mut all = Vec::new();
     for item in shoots {
         let written = Shoot::read(item.cursor());
@@ -128,9 +137,18 @@ fn list_pool_images<'a>(
                 choose_image(selector, machine, version, PoolPlacement::for_worker(&shoot, worker))
             };
             let pool = (*worker.name).to_owned();
-            let target = targets.get(&(item.object_id(), pool.clone()));
+            let target = targets.and_then(|targets| targets.get(&(item.object_id(), pool.clone())));
             let version = worker.image.and_then(|image| Some((*image.name, (*image.version)?)));
+            let problem = map.as_ref().zip(version).and_then(|(map, (image, version))| {
+                let machine = offer.find_machine(*worker.machine_type)?;
+                let version = offer.version(image, version)?;
+                let answer = map.answer_for_pool((&shoot, worker), machine, version);
+                let starts =
+                    matches!(answer, Answer::Runs | Answer::NoImage(MissingImage::PreferredFlavor));
+                (!starts).then(|| describe_answer(&answer))
+            });
             PoolChoice {
+                problem,
                 pool,
                 machine_type: (*worker.machine_type).to_owned(),
                 region: (*shoot.region).to_owned(),

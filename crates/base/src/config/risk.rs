@@ -119,7 +119,7 @@ risk_kinds! {
         "A manifest is behind maintenance, so applying it rolls nodes back to an older image version.",
         "Set the version that the pool runs, or omit the version. To downgrade on purpose, do that first and lower the version in a later change.";
     DeletionRejected, "deletionRejected",
-        "A manifest is removed, but the API server rejects the deletion of the stored Shoot, which keeps running.",
+        "A manifest is removed, but the API server rejects the deletion of the live Shoot, which keeps running.",
         "Add the annotation `confirmation.gardener.cloud/deletion: \"true\"` in an earlier change, and wait for any control plane migration to finish.";
     ZoneShrinks, "zoneShrinks",
         "Added zones share a pool's bounds, so a zone loses running nodes although the bounds are not lowered.",

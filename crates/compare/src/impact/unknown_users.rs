@@ -64,11 +64,13 @@ pub(super) fn add_consecutive_upgrades<'a>(
         if version.classification_at(now) != Classification::Expired
             && let Some([first, second]) = find_targets(new, name)
             && find_targets(old, name).is_none()
-            && let Some(cause) = causes
-                .iter_mut()
-                .find(|cause| cause.entry.as_ref().is_some_and(|entry| entry.name == first))
+            // Either version can be the one that the change gives an expiration date.
+            && let Some(position) = [first, name].into_iter().find_map(|version| {
+                let mut entries = causes.iter().map(|cause| cause.entry.as_ref());
+                entries.position(|entry| entry.is_some_and(|entry| entry.name == version))
+            })
         {
-            cause.consecutive_upgrades = vec![name, first, second];
+            causes[position].consecutive_upgrades = vec![name, first, second];
         }
     }
 }

@@ -127,11 +127,21 @@ impl<'a> CauseFinder<'a> {
                 edit.causes.contains(&ImpactCause::KubeletConstraint)
                     && edit.entry.as_ref().is_some_and(|entry| entries.contains(entry))
             }),
-            _ => entries
-                .iter()
-                .find_map(|entry| self.edits.get(entry).copied())
-                .or_else(|| self.only_edit(|edit| may_change_target(edit, entries))),
+            _ => entries.iter().find_map(|entry| self.edits.get(entry).copied()).or_else(|| {
+                // The edit of another version is not the cause if this one gets a different image.
+                let is_remapped =
+                    cause.is_none() && entries.iter().any(|entry| self.is_remapped(entry));
+                self.only_edit(|edit| !is_remapped && may_change_target(edit, entries))
+            }),
         }
+    }
+
+    /// Whether `providerConfig` gives an image version another provider image.
+    fn is_remapped(&self, entry: &ImpactEntry<'_>) -> bool {
+        self.object.impacts.iter().any(|change| {
+            change.causes.contains(&ImpactCause::ChangedProviderPart)
+                && change.images.iter().any(|image| image.0 == entry.of && image.1 == entry.name)
+        })
     }
 
     /// Returns the position of the edit that `matches`, if there is exactly one.

@@ -222,7 +222,7 @@ impl Assessment<'_> {
                 self.add_findings(Category::Existing, [finding]);
                 continue;
             }
-            let message = finding.to_message().append(", but no stored object has it");
+            let message = finding.to_message().append(", but no live object has it");
             let finding = finding.with_message(message);
             self.add_gap(CoverageGap::UnknownStoredState, subject, finding);
         }

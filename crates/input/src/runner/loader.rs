@@ -426,7 +426,7 @@ fn warn_about_paused_images(landscapes: &[LoadedInputs<'_>], io: &mut Io<'_>) {
     }
     for name in names {
         io.complain(&format!(
-            "warning: {name} has `machineImagesPaused`, so its images may not be the stored ones; \
+            "warning: {name} has `machineImagesPaused`, so its images may not be the live ones; \
              --stored or --live shows those"
         ));
     }

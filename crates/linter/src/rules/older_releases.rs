@@ -133,7 +133,7 @@ fn check_override_dates(
                 let report = FindingBuilder::new(date.span, path, message)
                     .error(ErrorType::Forbidden)
                     .value(key.1)
-                    .help("keep the stored date");
+                    .help("keep the live date");
                 changed_override::RULE.object_reporter(view.item, findings).report(report);
             }
         }

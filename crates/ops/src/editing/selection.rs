@@ -179,21 +179,29 @@ pub struct EditTarget {
 }
 
 impl EditTarget {
-    /// Keeps only the machine types that a selector selects.
-    pub fn narrow(&mut self, selector: &CapabilitySelector, snapshot: &Snapshot<'_>) {
+    /// Keeps only the machine types that a selector selects. Returns those of them that it selects
+    /// only because they omit a capability.
+    pub fn narrow(
+        &mut self,
+        selector: &CapabilitySelector,
+        snapshot: &Snapshot<'_>,
+    ) -> HashSet<String> {
         let mut items = snapshot.input.items.iter();
         let item = items.find(|item| {
             item.file == self.file && item.body.profile().is_some() && item.is_called(&self.name)
         });
         let Some(effective) = item.and_then(|item| snapshot.profile_for(item).ok()) else {
-            return self.entries.clear();
+            self.entries.clear();
+            return HashSet::new();
         };
         let profile = &effective.profile;
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
         let selected =
             profile.machine_types.iter().filter(|entry| selector.selects(entry, &vocabulary));
-        let names: HashSet<&str> = selected.map(|entry| *entry.name).collect();
+        let names: HashSet<&str> = selected.clone().map(|entry| *entry.name).collect();
         self.entries.retain(|name| names.contains(name.as_str()));
+        let omitting = selected.filter(|entry| selector.relies_on_omission(entry));
+        omitting.map(|entry| (*entry.name).to_owned()).collect()
     }
 
     /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of,

@@ -56,7 +56,7 @@ pub const CODES: &[CodeDescription] = &[
     row(
         "check/hazard",
         "An edit that the API server accepts can lock users out of a Shoot, or stop its workloads.",
-        "Check that the effect is intended. `check.protect` makes most hazards need approval.",
+        "Check that the effect is intended. `check.protect` makes most such risks need approval.",
     ),
     row(
         "check/ineffective-setting",
@@ -205,7 +205,7 @@ pub const CODES: &[CodeDescription] = &[
     ),
     row(
         "input/shoot-not-stored",
-        "A changed Shoot is not among the stored ones.",
+        "A changed Shoot is not among the live ones.",
         "Check its name and namespace, and that the export is complete.",
     ),
     row(
@@ -220,7 +220,7 @@ pub const CODES: &[CodeDescription] = &[
     ),
     row(
         "input/undeployed-edit",
-        "The change undoes an edit that the stored Shoot does not have.",
+        "The change undoes an edit that the live Shoot does not have.",
         "Check that the earlier edit was not deployed, or export the objects again.",
     ),
     row(

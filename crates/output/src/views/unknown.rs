@@ -35,7 +35,7 @@ fn describe_cause(answers: &[&UnknownAnswer]) -> String {
     let subjects = group_by_key(answers.iter().map(|answer| (describe_subject(answer), ())));
     let subjects = truncate_list(subjects.iter().map(|(subject, _)| subject), MAX_SUBJECTS, "");
     let sentence = format!(
-        "no answer for {}: {}",
+        "no result for {}: {}",
         join_with_and(&subjects),
         describe_error(&answers[0].error)
     );

@@ -13,7 +13,7 @@ use crate::cli::destination::{Destination, DestinationParser};
 /// Lints and compares the manifests in the merge base and the work tree. Helm charts, Kustomize
 /// overlays, and Flux and Argo CD objects are rendered first; run `cpcap init` once to set that up.
 /// Fails if the API server would reject the change, if it adds an error, if it harms an existing
-/// Shoot, or if the result is unknown. An error that the base already has fails the check only if
+/// Shoot, or if input is missing. An error that the base revision already has fails the check only if
 /// the change edits that object.
 ///
 /// The report starts with one of four marks. ✓ means that everything was checked, and that nothing
@@ -87,7 +87,7 @@ pub(in crate::cli) struct CheckArgs {
 const EXAMPLES: &str = "\
 Exit codes:
   0  The change passed
-  1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
+  1  The change is rejected, adds an error or harms a Shoot, or input is missing
   2  The usage or input is invalid, no profile or Shoot was found, or a program such as git failed
 
 Examples:

@@ -68,6 +68,7 @@ impl LandscapeCheck<'_> {
         }
         let now = landscapes[0].settings.now;
         let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
+        report.call = landscapes[0].settings.call.clone();
         let policy = reader.config().map(|config| &config.file.policy);
         let deny = settings::failing_severity(&args.settings, reader.config());
         let all: Vec<_> = landscapes

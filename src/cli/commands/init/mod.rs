@@ -133,14 +133,12 @@ fn describe_missing_input(proposal: &Proposal) -> Vec<String> {
     if proposal.missing.shoots {
         comments.extend([
             "# This repository has no Shoots, so removing or replacing what they may use fails, unless",
-            "# you pass --live or --stored FILE. Allowing `shoots` lets any such change pass with `?`.",
+            "# you supply the live Shoots. The report prints an item for `accept` that lets it pass.",
         ]);
     }
     let mut lines: Vec<String> = comments.into_iter().map(str::to_owned).collect();
     if !allowed.is_empty() {
         lines.push(format!("allow-missing: [{}]", allowed.join(", ")));
-    } else if proposal.missing.shoots {
-        lines.push("#allow-missing: [shoots]".to_owned());
     }
     lines
 }

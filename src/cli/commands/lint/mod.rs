@@ -167,7 +167,7 @@ fn has_validated_nothing(
 /// Says how to give a run something to validate.
 fn suggest_input(landscapes: &[LoadedInputs<'_>]) -> String {
     let advice = if landscapes.iter().any(LoadedInputs::has_stored_profile) {
-        "to validate a stored profile, name it with --profile"
+        "to validate a live profile, name it with --profile"
     } else if landscapes[0].reader.landscapes().is_empty() {
         "pass a profile or Shoot, run `cpcap init` to set up a chart, or allow this with --skip-unrelated"
     } else {

@@ -26,7 +26,7 @@ pub(super) fn warn_about_context_shoots(
     let is_about_fleet = (args.summary || !args.context.with.is_empty()) && !loaded.is_limited;
     if left_out > 0 && is_about_fleet && !args.shoots.is_set() {
         io.complain(&format!(
-            "note: left out {} of the context, such as --with; pass Shoots as paths or with --stored",
+            "note: left out {} from --with or the settings; pass Shoots as paths or with --stored",
             messages::pluralize(left_out, "Shoot")
         ));
     }
@@ -58,7 +58,7 @@ pub(super) fn warn_about_pending_manifests(landscape: &Landscape<'_>, io: &mut I
     let names: Vec<String> = pending.map(messages::describe_object).collect();
     if !names.is_empty() {
         io.complain(&format!(
-            "note: the forecast starts from the stored state, which differs from the manifest in \
+            "note: the forecast starts from the live state, which differs from the manifest in \
              versions or worker pools for {}",
             messages::join_truncated(&names, 3, 3)
         ));
@@ -76,7 +76,7 @@ pub(super) fn warn_about_retained_auto_update(forecast: &MaintenanceForecast<'_>
         uncertain.map(|SimulatedShoot { item, .. }| messages::describe_object(item)).collect();
     if !names.is_empty() {
         io.complain(&format!(
-            "note: `autoUpdate` omits `kubernetesVersion` in {}; assuming false, but the stored \
+            "note: `autoUpdate` omits `kubernetesVersion` in {}; assuming false, but the live \
              value is true if the Shoot was created without `autoUpdate`",
             messages::join_truncated(&names, 3, 3)
         ));

@@ -22,7 +22,7 @@ use crate::cli::edits::EditInputArgs;
 ///
 /// The result is verified: every pair of machine type and image version that ran must keep its image,
 /// as must every worker pool, and the profile must be valid both as an update and as a new object.
-/// A pair that did not boot may get another image, or none. If verification fails, nothing is written
+/// A pair that did not boot may get a different image, or none. If verification fails, nothing is written
 /// unless you pass `--force`.
 ///
 /// If a profile is partly migrated, the remaining steps are run. Use `--capability` to add a

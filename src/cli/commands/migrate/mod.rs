@@ -116,7 +116,7 @@ fn migrate_landscape(
         edits.migration = Some(view::MigrationReport::new(plan, &progress, name, options, shown));
     } else if !failed {
         io.complain(if loaded.has_stored_profile() {
-            "no profile to migrate; a stored profile cannot be edited, so pass its manifest"
+            "no profile to migrate; a live profile cannot be edited, so pass its manifest"
         } else {
             "no CloudProfile or NamespacedCloudProfile found in the input"
         });

@@ -69,6 +69,8 @@ pub(in crate::cli) struct RetireArgs {
     #[command(flatten)]
     pub edit: EditArgs,
     /// Write the edit even if it is rejected or breaks maintenance.
+    ///
+    /// Also removes a capability value that Shoots outside the input may use.
     #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
     pub force: bool,
     /// Output format.

@@ -45,8 +45,9 @@ pub(super) fn retire_in_landscape(
     };
     let inputs =
         EditInputs { sources: &loaded.sources, inputs: &loaded.all(), asked: loaded.primary.len() };
-    let (plans, texts) = plan_capability_retirement(inputs, retired, profiles, &loaded.settings)
-        .map_err(CliError::operation)?;
+    let (plans, texts) =
+        plan_capability_retirement(inputs, retired, profiles, &loaded.settings, args.force)
+            .map_err(CliError::operation)?;
     for plan in &plans {
         let view =
             CapabilityView { retired, plan, call: &loaded.settings.call, expand: args.expand };

@@ -103,6 +103,7 @@ fn retire_in_landscape(
     let profile = args.profile_name.as_deref().or(loaded.selection.single_name());
     let mut targets = Vec::new();
     let mut defined = Ok(());
+    let mut omitting = std::collections::BTreeSet::new();
     let is_complete = !check_and_read(AnalysisCommand::Retire, loaded, io, |snapshot| {
         targets = list_edit_targets(snapshot.input, entry, &|item| {
             loaded.selection.includes(item) && profile.is_none_or(|name| item.is_called(name))
@@ -110,10 +111,21 @@ fn retire_in_landscape(
         defined = args.selector.require_defined(snapshot);
         if args.selector.is_set() {
             let selector = args.selector.to_selector();
-            targets.iter_mut().for_each(|target| target.narrow(&selector, snapshot));
+            for target in &mut targets {
+                let names = target.narrow(&selector, snapshot);
+                let matching = target.matching_entries(entry).into_iter();
+                omitting.extend(matching.filter(|name| names.contains(*name)).map(str::to_owned));
+            }
         }
     });
     defined?;
+    if !omitting.is_empty() {
+        io.complain(&format!(
+            "warning: --selector also selects {}, because a machine type that omits a capability \
+             has all of its values",
+            messages::quoted_short_list(omitting.iter().map(String::as_str), 5)
+        ));
+    }
     if let [project] = &targets[..]
         && args.notice.is_some()
         && project.is_namespaced

@@ -124,7 +124,7 @@ pub(in crate::cli) struct TableArgs {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success, even if some entries are invalid and shown as unknown
-  2  No profile was found, a filter matches nothing, the input is unreadable, or an error leaves no answer
+  2  No profile was found, a filter matches nothing, the input is unreadable, or an error leaves no result
 
 Examples:
   cpcap table profile.yaml

@@ -133,7 +133,7 @@ impl Section for CheckPolicy {
         ),
         Setting::optional::<SectionSchema<ProtectedShoots>>(
             "protect",
-            "The Shoots in which removals, hibernation and hazards need approval. Default: \
+            "The Shoots in which removals, hibernation and other risks that pass by default need approval. Default: \
              none.",
             |parser, node, field, policy| policy.protect = parser.protected_shoots(node, field),
         ),
@@ -158,7 +158,7 @@ impl Section for ProtectedShoots {
     const SETTINGS: &[Setting<Self>] = &[
         Setting::optional::<Vec<PurposeSchema>>(
             "purposes",
-            "Values of `spec.purpose`, in either revision or in the stored Shoot.",
+            "Values of `spec.purpose`, in either revision or in the live Shoot.",
             |parser, node, field, protected| protected.purposes = parser.purposes(node, field),
         ),
         Setting::optional::<Vec<String>>(

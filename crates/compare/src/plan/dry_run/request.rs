@@ -59,11 +59,11 @@ impl SkipReason {
             Self::UnknownValues => "it has values that are unknown or unreadable",
             Self::UnknownTopLevelField => "it has an unknown top-level field",
             Self::NoNamespace => "it has no namespace",
-            Self::StoredCreateOnly => "it is created anew, but the stored Shoot still exists",
+            Self::StoredCreateOnly => "it is created anew, but the live Shoot still exists",
             Self::NotApplied => "its deployer does not apply the change",
-            Self::KeptFields => "its deployer keeps the stored values of some fields",
+            Self::KeptFields => "its deployer keeps the live values of some fields",
             Self::OtherKind => "only profiles, Shoots and bindings are sent",
-            Self::UnreadableBinding => "the stored bindings could not be listed",
+            Self::UnreadableBinding => "the live bindings could not be listed",
             Self::EarlierFailure => "an earlier dry run failed",
         }
     }

@@ -26,7 +26,7 @@ pub(in crate::plan) fn find_paused_profiles<'a>(
         }
         (!pause.is_stored && is_used_by_change(profile, pairs, compared)).then(|| {
             let message = "it has `machineImagesPaused`, so the images in its manifest, against which the \
-                           change was checked, may not be the stored ones";
+                           change was checked, may not be the live ones";
             let help = "pass the CloudProfile from the cluster with --stored or --live";
             let finding = report(profile, unknown_stored_state::RULE.name, message.to_owned(), help);
             Diagnostic::gap(CoverageGap::UnknownStoredState, finding)

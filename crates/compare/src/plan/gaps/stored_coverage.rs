@@ -165,7 +165,7 @@ pub(crate) fn report_outdated_exports(
     for (position, fields) in &outdated.unattributed {
         let fields = fields.iter().map(|field| quoted(&field.to_string()));
         let message = format!(
-            "the stored Shoot differs from the base in {}. cpcap assumed that the export is \
+            "the live Shoot differs from the base in {}. cpcap assumed that the export is \
              outdated; if the live Shoot was edited instead, applying the manifest overwrites that",
             join_truncated(fields, MAX_LISTED, MAX_LISTED)
         );
@@ -174,7 +174,7 @@ pub(crate) fn report_outdated_exports(
         notes.extend(shoot.map(|shoot| as_gap(report_gap(EXPORT_DIFFERS, shoot, message, help))));
     }
     for position in &outdated.reverted {
-        let message = Message::new("the change undoes an edit that the stored Shoot does not have")
+        let message = Message::new("the change undoes an edit that the live Shoot does not have")
             .explain("It was checked as if that edit was never deployed");
         let help = "if it has been deployed, check again with a current export";
         let shoot = changed.get(&exports[*position].key());

@@ -236,7 +236,7 @@ fn describe_replaced_images(impacts: &[&Impact<'_>], has_provider_images: bool) 
         _ => false,
     });
     is_replaced.then(|| {
-        "worker pools on an edited version may lose their image or get another one".to_owned()
+        "worker pools on an edited version may lose their image or get a different one".to_owned()
     })
 }
 

@@ -1,5 +1,6 @@
 //! Computes the node plan of a change.
 
+mod followed;
 mod renames;
 mod rollbacks;
 mod shoots;

@@ -10,6 +10,7 @@ use cpcap_analysis::resolution::effective_profile::{
     EffectiveProfile, ProfileObjects, first_unreadable_field,
 };
 use cpcap_analysis::uses::in_use::has_full_versions;
+use cpcap_analysis::uses::maintenance_targets::may_have_been_maintained;
 use cpcap_analysis::uses::required_fields::changed_unreadable_field;
 use cpcap_apply::KeptFields;
 use cpcap_base::config::Settings;
@@ -31,6 +32,7 @@ use cpcap_gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
 
+use super::followed::list_followed_pools;
 use super::renames::find_renamed_pools;
 use super::rollbacks::find_image_rollbacks;
 use crate::plan::pairs::deletions::decide_deletion;
@@ -259,6 +261,7 @@ fn plan_shoot<'a: 'm, 'm>(
         removed_pools: Vec::new(),
         hibernations: Vec::new(),
         rollbacks: Vec::new(),
+        followed_pools: Vec::new(),
     };
     let stored = shoot.old.map(|old| old.content);
     let export = stored.filter(|stored| stored.is_stored_state(revisions.sources));
@@ -275,6 +278,12 @@ fn plan_shoot<'a: 'm, 'm>(
                 plan.hibernations = compare_hibernation(&before, &after, revisions.settings.now);
                 if export.is_some() {
                     plan.rollbacks = find_image_rollbacks(shoot.old_manifest, &before, &after);
+                } else if let Some(profile) = &catalogs.old
+                    && may_have_been_maintained(old.content, revisions.sources)
+                {
+                    let shoots = Revisions::new(old.content, new.content);
+                    let now = revisions.settings.now;
+                    plan.followed_pools = list_followed_pools(&plan.pools, shoots, profile, now);
                 }
             }
             plan.event = match shoot.scope {

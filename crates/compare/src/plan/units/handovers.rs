@@ -138,7 +138,7 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
         let mut message =
             format!("{unit} tries to delete {names}{}", condition.unwrap_or_default());
         if objects.iter().any(|(handover, _)| handover.from.member.key.is_shoot()) {
-            message += ". A Shoot is deleted only if the stored one has the deletion confirmation";
+            message += ". A Shoot is deleted only if the live one has the deletion confirmation";
         }
         let unit = handover.to.unwrap_or(handover.from.unit);
         notes.push(Finding {

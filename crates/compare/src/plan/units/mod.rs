@@ -242,7 +242,7 @@ impl<'a> UnitEffects<'a> {
         if let Some(first) = paths.first() {
             let names = paths.iter().map(|path| quoted(&path.to_string()));
             let message = format!(
-                "the edit to {} is not applied, because {} keeps the stored value",
+                "the edit to {} is not applied, because {} keeps the live value",
                 join_truncated(names, MAX_LISTED, MAX_LISTED),
                 unit.id
             );

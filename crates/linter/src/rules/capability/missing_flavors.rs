@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             help.push_str(
                 ". The API server creates the flavors automatically when you add \
                  `machineCapabilities` to an existing profile. To validate that update, pass the \
-                 stored profile with `--old`",
+                 live profile with `--old`",
             );
         }
         reporter.report(

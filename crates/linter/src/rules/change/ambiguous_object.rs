@@ -28,11 +28,11 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
             messages::describe_object(first)
         ))
         .explain(
-            "The other definition matches the stored object, so cpcap validates this one without \
-             stored state",
+            "The other definition matches the live object, so cpcap validates this one as a \
+             new object",
         );
         let report = FindingBuilder::new(meta.name.span, "metadata.name", message)
-            .also_in(beside.name_at(), "this definition matches the stored object")
+            .also_in(beside.name_at(), "this definition matches the live object")
             .help("keep one of them");
         reporter.report(report);
         return;
@@ -52,7 +52,7 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
              by one"
         },
     );
-    let stored = ambiguous.old.iter().map(|item| (item, "stored here"));
+    let stored = ambiguous.old.iter().map(|item| (item, "a live object"));
     for (item, text) in
         others.iter().map(|item| (item, "also defined here")).chain(stored).take(SHOWN)
     {

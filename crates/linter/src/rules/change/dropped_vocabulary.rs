@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             )
             .append(format!("{remaining}. Images are then matched by architecture only")),
         )
-        .also_in_object(old.item, vocabulary.span, "the stored definitions")
+        .also_in_object(old.item, vocabulary.span, "the live definitions")
         .help(format!(
             "keep the definitions of {}. If you want to match by architecture only, remove any \
              `capabilityFlavors` and `capabilities` from the manifest too",

@@ -40,7 +40,7 @@ pub fn report(
     );
     let mut help = format!("set the version to {stored} or omit the field");
     if !is_rejected_downgrade {
-        help += ". To overwrite the stored version, apply with `--force-conflicts`";
+        help += ". To overwrite the live version, apply with `--force-conflicts`";
     }
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(field.managed_path())
@@ -93,9 +93,9 @@ fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
     };
     let message = format!("server-side apply fails with a conflict: {reason}");
     let advice = if is_required(kind, &conflict.path) {
-        "set the stored value"
+        "set the live value"
     } else {
-        "omit the field, or set the stored value"
+        "omit the field, or set the live value"
     };
     FindingBuilder::new(span, &conflict.path, message)
         .value(&conflict.path)

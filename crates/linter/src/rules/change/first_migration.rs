@@ -44,7 +44,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                  server converts the profile: {conversion}"
             ),
         )
-        .also_in_object(old.item, old.profile.at, "the stored profile has no `machineCapabilities`")
+        .also_in_object(old.item, old.profile.at, "the live profile has no `machineCapabilities`")
         .help(
             "add the flavors and capabilities to the manifest, so that it matches the converted \
              profile and also works in a new Gardener installation",

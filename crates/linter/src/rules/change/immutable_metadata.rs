@@ -34,9 +34,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let has_same_key = view.item.key() == stored.key();
     let kind = view.item.object.kind.as_str();
     let compared = if has_same_key {
-        "the stored object".to_owned()
+        "the live object".to_owned()
     } else {
-        format!("the manifest was compared with the only stored {kind}")
+        format!("the manifest was compared with the only live {kind}")
     };
     for (name, new, old) in fields {
         if *new == *old {
@@ -47,7 +47,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let help = match name {
             "name" | "namespace" => {
                 format!(
-                    "keep the stored `{name}`. With a different one, `kubectl apply` creates a \
+                    "keep the current `{name}`. With a different one, `kubectl apply` creates a \
                      second object instead of updating this one"
                 )
             }
@@ -93,7 +93,7 @@ fn check_deletion(
     for (name, value, span) in deletion_fields {
         let Some(value) = value else { continue };
         let message = format!(
-            "`{name}` is {}, but the stored object has none, and an update cannot set it",
+            "`{name}` is {}, but the live object has none, and an update cannot set it",
             messages::quoted(&value)
         );
         reporter.report(

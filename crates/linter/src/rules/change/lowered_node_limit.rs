@@ -35,7 +35,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         )
         .error(ErrorType::Invalid)
         .value(to)
-        .also_in_object(old.item, stored.span, "the stored limit")
+        .also_in_object(old.item, stored.span, "the live limit")
         .help(format!(
             "keep at least {from}; a NamespacedCloudProfile can set a lower limit for its project"
         )),

@@ -56,7 +56,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             .also_in_object(
                 old.item,
                 before.because(),
-                format!("the version is classified as {was} in the stored profile"),
+                format!("the version is classified as {was} in the live profile"),
             )
             .help(
                 "keep the start of the first lifecycle stage in the past. To withdraw a version, \

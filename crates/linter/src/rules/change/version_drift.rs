@@ -39,7 +39,7 @@ pub fn report_actual(
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(*stored.version)
-        .also_in_object(export, stored.version.span, "stored version");
+        .also_in_object(export, stored.version.span, "live version");
     let title = format!("set the running version {version}");
     // A partial version is written so that it floats.
     let edit =
@@ -156,7 +156,7 @@ pub fn report_uncompared(
         }
         UncomparedReason::NoManifest { unread, .. } => (
             format!("no manifest was found, and {unread} was not rendered or parsed"),
-            "correct that file or add it to a landscape in .cpcap.yaml. If it defines no stored \
+            "correct that file or add it to a landscape in .cpcap.yaml. If it defines no live \
              Shoot, add it to `exclude`",
         ),
     };
@@ -229,7 +229,7 @@ pub fn report_likely(
     let help = if sources.deployment().stored_files.is_empty() {
         "update the manifest, or check against the live objects with `--stored FILE`"
     } else {
-        "update the manifest, or make sure that a stored Shoot has its name and namespace"
+        "update the manifest, or make sure that a live Shoot has its name and namespace"
     };
     let report =
         FindingBuilder::new(field.version.span, field.path(), message).value(target).help(help);
@@ -256,7 +256,7 @@ pub fn report_self_healing(
     let help = if field.path().steps().iter().any(|step| step.position().is_some()) {
         "turn off `spec.maintenance.autoUpdate`, or remove the version from the pool"
     } else {
-        "turn off `spec.maintenance.autoUpdate`, or make the deployer keep the stored version"
+        "turn off `spec.maintenance.autoUpdate`, or make the deployer keep the live version"
     };
     let report = FindingBuilder::new(field.version.span, field.path(), message).help(help);
     RULE.object_reporter(shoot, out).report(report);

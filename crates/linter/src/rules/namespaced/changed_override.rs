@@ -39,7 +39,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Forbidden)
             .value(*version)
-            .also_in_object(stored.item, *old, "stored entry")
+            .also_in_object(stored.item, *old, "live entry")
             .help(
                 "change only `expirationDate` and restore the other fields, or remove the entry. \
                  Replacing an omitted list with `[]`, or the reverse, counts as a change",

@@ -40,7 +40,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         )
         .error(ErrorType::Invalid)
         .value(*new.name)
-        .also_in_object(stored.item, old_span, "the stored parent")
+        .also_in_object(stored.item, old_span, "the live parent")
         .help(
             "keep the parent, or create a NamespacedCloudProfile under another name and move the \
              Shoots to it",

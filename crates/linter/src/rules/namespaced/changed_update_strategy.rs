@@ -42,7 +42,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Forbidden)
             .value(image.update_strategy.unwrap_or_default())
-            .also_in_object(stored.item, old.span, "the stored image")
+            .also_in_object(stored.item, old.span, "the live image")
             .help("revert the change to `updateStrategy`"),
         );
     }

@@ -60,12 +60,12 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Findin
     let outcome = match view.settings.operation {
         Operation::Create => "the API server silently drops it on create",
         Operation::Update if view.old.is_some() => {
-            "the API server silently drops it from this update because it is not in the stored \
+            "the API server silently drops it from this update because it is not in the live \
              object"
         }
         Operation::Update => {
             if state == Classification::Expired {
-                help += ". To validate an update, pass the stored object with `--old`";
+                help += ". To validate an update, pass the live object with `--old`";
             }
             "the API server silently drops the version unless it is already stored"
         }

@@ -33,11 +33,11 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
                 "`{list}` changes from {old} to {new} entries, but its length is immutable"
             );
             let report = context.report(message).value(new);
-            report.help("keep the stored number of entries")
+            report.help("keep the live number of entries")
         }
         WebhookErrorKind::Changed { old, new } => {
             let message = format!(
-                "this value must not change, but the update sets {} instead of the stored {}",
+                "this value must not change, but the update sets {} instead of the live {}",
                 messages::quoted(new),
                 messages::quoted(old)
             );

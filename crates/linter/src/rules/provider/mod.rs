@@ -41,7 +41,7 @@ mod region_without_setting;
 pub(crate) mod regional_fallback;
 mod repeated_entry;
 mod repeated_setting;
-pub(crate) mod shared_artifact;
+pub mod shared_artifact;
 pub mod uncertain_rejection;
 mod unchecked_in_child;
 pub(super) mod unknown_architecture;

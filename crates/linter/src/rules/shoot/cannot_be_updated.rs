@@ -2,7 +2,7 @@
 
 rule! {
     name: "shoot/cannot-be-updated",
-    summary: "A stored Shoot conflicts with its profile, so every update of it is rejected.",
+    summary: "A live Shoot conflicts with its profile, so every update of it is rejected.",
     since: "0.1.0",
     origin: Admission,
     severity: Warning,

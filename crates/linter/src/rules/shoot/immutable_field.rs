@@ -47,5 +47,5 @@ pub(crate) fn report(
         ),
     };
     let message = format!("`{name}` cannot change ({was}): {because}");
-    view.label_in_stored(view.report(message).help(help), old_at, "stored value")
+    view.label_in_stored(view.report(message).help(help), old_at, "live value")
 }

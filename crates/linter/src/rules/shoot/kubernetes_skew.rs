@@ -50,7 +50,7 @@ pub(crate) fn report(
 
 pub(crate) fn report_incomparable(view: &ErrorView<'_>) -> FindingBuilder {
     let message = if view.value().is_empty() {
-        "cpcap cannot compare the Shoot with the stored object without a Kubernetes version"
+        "cpcap cannot compare the Shoot with the live object without a Kubernetes version"
             .to_owned()
     } else {
         format!(

@@ -146,6 +146,7 @@ pub fn plan_capability_retirement(
     retired: RetiredCapability<'_>,
     profiles: ProfileChoice<'_>,
     settings: &Settings,
+    assumes_no_other_pools: bool,
 ) -> Result<(Vec<CapabilityPlan>, BTreeMap<FileId, String>), EditError> {
     if retired.capability == ARCHITECTURE && retired.value.is_none() {
         let reason =
@@ -166,8 +167,11 @@ pub fn plan_capability_retirement(
         let draft = edit::draft_removal(item, retired, &snapshot).ok_or_else(uneditable)?;
         let text = draft.editor.finish().ok_or_else(uneditable)?;
         let edited = EditedFiles::new(inputs.sources, [(item.file, text.as_str())]);
-        let needs = edited.with_snapshot(&files, settings, |after| {
+        let mut needs = edited.with_snapshot(&files, settings, |after| {
             effects::list_needs(position, retired, &draft, (&snapshot, after), settings.now)
+        });
+        needs.retain(|need| {
+            !(assumes_no_other_pools && matches!(need, CapabilityNeed::UnknownPools))
         });
         if needs.is_empty() && !draft.editor.edits.is_empty() {
             let editors = possible.entry(item.file).or_default();

@@ -8,6 +8,7 @@ mod summary;
 
 use cpcap_analysis::landscape::shoot_counts::ShootCounts;
 use cpcap_analysis::messages::pluralize;
+use cpcap_base::advice::Call;
 use cpcap_base::source::Sources;
 use cpcap_compare::changed_files::ChangedFile;
 use cpcap_compare::plan::DryRunResult;
@@ -32,6 +33,7 @@ pub struct CheckReport {
     /// What the machine catalogs verify.
     pub catalog_coverage: Option<String>,
     pub summary: Summary,
+    pub call: Call,
     /// What was done with each changed file.
     files: Vec<ChangedFile>,
     /// `None` without `--server-dry-run`.

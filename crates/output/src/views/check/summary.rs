@@ -273,7 +273,8 @@ impl CheckReport {
         line += &format!("; {} changed since {}", summary.changed_objects, self.base);
         if summary.unlisted_findings > 0 {
             line += &format!(
-                "; `cpcap lint` shows {}",
+                "; {} shows {}",
+                self.call.advise("lint"),
                 pluralize(summary.unlisted_findings, "other finding")
             );
         }

@@ -143,15 +143,22 @@ impl CapabilityView<'_> {
         let word = value.unwrap_or(capability);
         match need {
             CapabilityNeed::MachineType { name, pools } => {
-                let users = if pools.is_empty() { String::new() } else { format!(", and is used by {}", self.name(pools)) };
+                let users = if pools.is_empty() {
+                    String::new()
+                } else {
+                    format!(", and is used by {}", self.name(pools))
+                };
                 let retire = self.advise_retire("machine-type").word(name);
-                format!("Machine type {name} has only `{word}`{users}. Remove it first; {retire} plans the steps.")
+                format!(
+                    "Machine type {name} has only `{word}`{users}. Remove it first; {retire} plans the steps."
+                )
             }
             CapabilityNeed::Version { image, version, architecture } => {
                 let kind = architecture.as_ref().map(|name| format!("{name} ")).unwrap_or_default();
                 let retire = self.advise_retire("image").word(image).word(version);
                 let alternative = architecture.as_ref().map(|name| {
-                    let retire = self.advise_retire("capability").word(&format!("architecture={name}"));
+                    let retire =
+                        self.advise_retire("capability").word(&format!("architecture={name}"));
                     format!(" If you no longer need {name}, start with {retire} instead.")
                 });
                 format!(
@@ -173,17 +180,26 @@ impl CapabilityView<'_> {
                          keep `{word}` until something else replaces them"
                     ),
                 };
-                format!("{} would get {outcome} instead of the flavor {before}. {remedy}.", self.name(pools))
+                format!(
+                    "{} would get {outcome} instead of the flavor {before}. {remedy}.",
+                    self.name(pools)
+                )
             }
             CapabilityNeed::Answers { machine_types, version, before, after } => {
-                let before = before.as_ref().map_or_else(|| "incompatible".to_owned(), |flavor| format!("flavor {flavor}"));
+                let before = before
+                    .as_ref()
+                    .map_or_else(|| "incompatible".to_owned(), |flavor| format!("flavor {flavor}"));
                 let remedy = if value.is_some() {
                     "Add a flavor for the hardware, or retire the machine types".to_owned()
                 } else {
-                    let retire = self.advise_retire("capability").word(&format!("{capability}=VALUE"));
+                    let retire =
+                        self.advise_retire("capability").word(&format!("{capability}=VALUE"));
                     format!("First retire all but one of its values: {retire}")
                 };
-                format!("With {version}, the result for {} would change from {before} to: {after}. {remedy}", self.name(machine_types))
+                format!(
+                    "With {version}, the result for {} would change from {before} to: {after}. {remedy}",
+                    self.name(machine_types)
+                )
             }
             CapabilityNeed::UnknownValue { machine_types } => format!(
                 "The `{capability}` of {} is unknown, and the removal would select a different image. \
@@ -192,14 +208,22 @@ impl CapabilityView<'_> {
             ),
             CapabilityNeed::UnknownPools => {
                 "Some machine types would get a different image, and the input does not show every pool that runs them. \
-                 Pass all Shoots with `--live` or `--stored`. If the landscape has none, remove the value by hand."
+                 Pass all Shoots with `--live` or `--stored`. If there are no others, add `--force` to `--write` in the last step."
                     .to_owned()
             }
             CapabilityNeed::Project { name, is_stored: true, .. } => {
-                format!("NamespacedCloudProfile {name} names `{word}`, and has no manifest. Remove it there in the cluster.")
+                format!(
+                    "NamespacedCloudProfile {name} names `{word}`, and has no manifest. Remove it there in the cluster."
+                )
             }
             CapabilityNeed::Project { name, path, .. } => {
-                let retire = self.call.advise("retire").including(path.as_deref()).option("profile-name", name).word("capability").word(&spelling);
+                let retire = self
+                    .call
+                    .advise("retire")
+                    .including(path.as_deref())
+                    .option("profile-name", name)
+                    .word("capability")
+                    .word(&spelling);
                 format!("NamespacedCloudProfile {name} names `{word}`. Remove it there: {retire}")
             }
         }

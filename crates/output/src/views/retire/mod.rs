@@ -443,7 +443,7 @@ impl<'a> RetireReport<'a> {
         } else if self.may_be_used {
             lines.push(
                 "Shoots with an omitted or partial version may also use it; their manifests \
-                 do not show the stored version."
+                 do not show the live version."
                     .to_owned(),
             );
         }

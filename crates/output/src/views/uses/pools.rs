@@ -2,8 +2,9 @@
 
 use std::collections::HashSet;
 
-use cpcap_analysis::messages::pluralize;
+use cpcap_analysis::messages::{join_truncated, pluralize};
 use cpcap_analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses};
+use cpcap_base::grouping::group_by_key;
 use cpcap_base::model::natural::compare_naturally;
 use cpcap_base::sort::StableSort as _;
 
@@ -13,6 +14,8 @@ use crate::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 pub const EARLIER_FLAVORS: &str = "running nodes can still have an earlier flavor or provider \
     image, because a change of the profile does not replace them";
+
+const MAX_NAMED: usize = 3;
 
 const HEADING: [&str; 7] =
     ["Shoot", "Pool", "Region", "Machine type", "Image", "Flavor", "Provider image"];
@@ -63,6 +66,7 @@ pub(super) fn build_document(view: UsesView<'_>, searched: usize) -> Document {
             table.row(cells);
         }
         document.push(DocumentBlock::Table(table));
+        write_problems(&rows, &namer, view, &mut document);
     }
     document.blank();
     if searched > 0 {
@@ -73,6 +77,28 @@ pub(super) fn build_document(view: UsesView<'_>, searched: usize) -> Document {
     }
     document.remark(|document| document.paragraph(0, messages::CAVEAT));
     document
+}
+
+/// Names the pools whose nodes do not start, once for each reason.
+fn write_problems<'v>(
+    rows: &[PoolRow<'v>],
+    namer: &ObjectNamer<'v>,
+    view: UsesView<'v>,
+    document: &mut Document,
+) {
+    let problems = rows.iter().filter_map(|row| {
+        let (shoot, pool) = row.user.pool()?;
+        let problem = view.images?.find(shoot, pool)?.problem.as_deref()?;
+        Some((problem, format!("{pool} of {}", namer.name_and_location(shoot).0)))
+    });
+    for (problem, pools) in group_by_key(problems) {
+        let subject = match &pools[..] {
+            [pool] => format!("Pool {pool}"),
+            _ => format!("Pools {}", join_truncated(&pools, MAX_NAMED, MAX_NAMED)),
+        };
+        document.blank();
+        document.paragraph(0, format!("✗ {subject}: {problem}."));
+    }
 }
 
 fn describe_result(matching: usize, searched: usize) -> String {
@@ -100,6 +126,12 @@ fn format_row<'v>(
         (name, Some(place)) => format!("{name} ({place})"),
         (name, None) => name,
     };
+    let provider_image = match (&image.references[..], &choice.problem) {
+        ([], Some(_)) => "✗ none".to_owned(),
+        ([], None) => "unknown".to_owned(),
+        (names, Some(_)) => format!("✗ {}", names.join(" ")),
+        (names, None) => names.join(" "),
+    };
     Some([
         name,
         pool.to_owned(),
@@ -107,6 +139,6 @@ fn format_row<'v>(
         choice.machine_type.clone(),
         messages::entry_name(row.entry),
         image.flavor.clone(),
-        if image.references.is_empty() { "unknown".to_owned() } else { image.references.join(" ") },
+        provider_image,
     ])
 }

@@ -56,6 +56,8 @@ pub struct ShootPlan<'a> {
     /// An immediate hibernation, a change of the schedules, or both.
     pub hibernations: Vec<Hibernation>,
     pub rollbacks: Vec<ImageRollback>,
+    /// The pools that only get the versions to which maintenance has probably updated them already.
+    pub followed_pools: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug)]

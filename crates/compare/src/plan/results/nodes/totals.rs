@@ -11,6 +11,8 @@ use super::{NodePlan, PlannedHibernation, PlannedPool, ShootPlan};
 pub struct NodeTotals {
     pub replaced: NodeRange,
     pub updated_in_place: NodeRange,
+    /// Those of both that maintenance has probably given their new versions already.
+    pub followed: NodeRange,
     /// The nodes that shrinking pools lose. Removed pools and hibernations are counted separately.
     pub removed: NodeRange,
     /// The pools whose nodes may be replaced.
@@ -63,6 +65,12 @@ impl NodeTotals {
         [self.replaced, self.updated_in_place, self.removed].iter().any(|range| range.maximum > 0)
     }
 
+    /// Whether maintenance has probably replaced or updated all of these nodes already.
+    pub fn follows_maintenance(&self) -> bool {
+        let updated = self.replaced.maximum.saturating_add(self.updated_in_place.maximum);
+        updated > 0 && self.followed.maximum == updated
+    }
+
     pub fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {
         let shoot = planned.shoot.item.object.qualified();
         match planned.change.kind {
@@ -81,6 +89,7 @@ impl NodeTotals {
     pub fn merge(&mut self, other: &Self) {
         self.replaced += other.replaced;
         self.updated_in_place += other.updated_in_place;
+        self.followed += other.followed;
         self.removed += other.removed;
         self.unknown_pools += other.unknown_pools;
         self.removed_pools.extend_from_slice(&other.removed_pools);
@@ -99,6 +108,9 @@ impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
                 totals.tainted.insert(shoot.item.object.qualified());
             }
             totals.removed += change.removed_nodes();
+            if shoot.followed_pools.contains(&change.name) {
+                totals.followed += change.nodes;
+            }
             match change.action {
                 NodeAction::Roll => totals.replaced += change.nodes,
                 NodeAction::InPlace => totals.updated_in_place += change.nodes,

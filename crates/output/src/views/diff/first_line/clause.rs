@@ -88,7 +88,7 @@ impl Topic {
     /// The text between the first word of the line and the clause.
     pub(super) fn link(self, lead: Lead) -> &'static str {
         match self {
-            Self::Hazard => ", with a hazard: ",
+            Self::Hazard => ", with a risk: ",
             Self::AcceptedRisk => ", with an accepted risk: ",
             Self::Review => ", review by hand: ",
             _ if lead == Lead::Risky => ": ",

@@ -18,7 +18,7 @@ use crate::views::diff::{
 /// Introduces a cause that explains only a part of the effect.
 const EXAMPLE: &str = "; for example, ";
 
-const UNKNOWN: &str = "the result is unknown";
+const UNKNOWN: &str = "missing input";
 
 /// Continues `Failed`.
 pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {

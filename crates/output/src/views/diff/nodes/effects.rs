@@ -31,10 +31,12 @@ pub(crate) fn describe_node_counts(totals: &NodeTotals) -> Vec<String> {
         0 => "may remove",
         _ => "removes",
     };
+    let condition =
+        if totals.follows_maintenance() { " unless maintenance already has" } else { "" };
     let counts = [
-        ("replaces", totals.replaced, ""),
-        ("updates", totals.updated_in_place, " in place"),
-        (removes, totals.removed, ""),
+        ("replaces", totals.replaced, condition.to_owned()),
+        ("updates", totals.updated_in_place, format!(" in place{condition}")),
+        (removes, totals.removed, String::new()),
     ];
     let counts = counts
         .into_iter()
