@@ -432,7 +432,7 @@ fn commands_draw_no_conclusions_from_unreadable_fields() {
                 assert!(
                     reported.contains("cannot parse")
                         || reported.contains("cannot read")
-                        || reported.contains("no answer for"),
+                        || reported.contains("no result for"),
                     "{command}, {key}: {value}: {reported}"
                 );
                 assert!(

@@ -255,7 +255,7 @@ fn a_broken_profile_is_matched_on_its_readable_parts() {
     );
     let ran = dir.run(&["match", "-m", "general-medium", "-p", "wrapped.yaml"]);
     assert!(ran.stderr.contains("wrapped.yaml:"), "{}", ran.stderr);
-    assert!(ran.stdout.contains("? no answer for local 1.0.0"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("? no result for local 1.0.0"), "{}", ran.stdout);
     assert_eq!(ran.exit.code(), 2);
 }
 
@@ -644,7 +644,7 @@ fn a_child_has_its_own_and_inherited_provider_images() {
 
 /// Some fixtures have errors, such as a missing provider image or an image without versions.
 pub(super) fn assert_only_profile_errors(stderr: &str) {
-    let starts = ["cpcap: CloudProfile `", "cpcap: no answer for image no-versions"];
+    let starts = ["cpcap: CloudProfile `", "cpcap: no result for image no-versions"];
     assert!(
         stderr.lines().all(|line| starts.iter().any(|start| line.starts_with(start))),
         "{stderr}"

@@ -464,7 +464,7 @@ fn render_uses_the_prepared_object() {
     );
     assert!(
         run(&["--old", "new.yaml"]).stdout.contains("2026-01-31"),
-        "the stored object has the version"
+        "the live object has the version"
     );
 }
 

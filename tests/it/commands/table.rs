@@ -145,7 +145,7 @@ fn json_keeps_its_contract() {
             let ran = table(None, path, &[&["--format", "json"], args].concat());
             // A profile without an answer fails the command, but the others are printed.
             if ran.exit.code() == 2
-                && (ran.stdout.is_empty() || !ran.stderr.contains("no answer for profile"))
+                && (ran.stdout.is_empty() || !ran.stderr.contains("no result for profile"))
             {
                 assert_eq!(ran.stdout, "");
                 continue;

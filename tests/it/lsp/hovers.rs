@@ -207,6 +207,6 @@ fn hovers_name_the_error_that_they_depend_on() {
     ] {
         let uri = client.open(&dir.path().join(file), text);
         let hover = joined(&hovered(&mut client, &uri, text, mark, false));
-        assert!(hover.contains("no answer for") && hover.contains("profile.yaml:44:7"), "{hover}");
+        assert!(hover.contains("no result for") && hover.contains("profile.yaml:44:7"), "{hover}");
     }
 }

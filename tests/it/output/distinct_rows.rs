@@ -212,7 +212,7 @@ fn duplicate_names_are_distinguishable() {
     for (directory, line) in runs {
         let args: Vec<&str> = line.split_whitespace().collect();
         let ran = run_at(&dir.path().join(directory), &args, "", &[], Some(400));
-        let is_unknown = directory.is_empty() && ran.stderr.contains("no answer for");
+        let is_unknown = directory.is_empty() && ran.stderr.contains("no result for");
         assert!(is_unknown || !ran.stdout.is_empty(), "{line}: {}", ran.stderr);
         let mut repeated = |label: &str, lines: &[&str]| {
             let mut known = BTreeMap::new();

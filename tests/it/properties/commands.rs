@@ -245,9 +245,9 @@ fn the_order_of_keys_changes_no_finding() {
     seeds.extend([457, 468]);
     check_in_parallel(&seeds, |seed| {
         let [one, other] = serialize_in_two_orders(*seed);
-        let dir = Dir::with(&[("one.yaml", &one), ("other.yaml", &other)]);
-        let [first, second] = ["one.yaml", "other.yaml"].map(|file| {
-            describe_findings(&findings(&dir, &[file]))
+        // Advice names the file.
+        let [first, second] = [&one, &other].map(|text| {
+            describe_findings(&findings(&Dir::with(&[("input.yaml", text)]), &["input.yaml"]))
                 .iter()
                 .map(|output| without_order(output))
                 .collect::<Vec<_>>()

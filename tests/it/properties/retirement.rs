@@ -214,7 +214,7 @@ fn the_plan_matches_maintenance_on_each_date() {
             |more: &[&str]| dir.run(&[&["retire", entry_kind], &names[..], &with, more].concat());
         let with_notice: &[&str] = if rng.bool() { &["--notice", notice] } else { &[] };
         let ran = retire(&[with_notice, &["-f", "json"]].concat());
-        if ran.stderr.starts_with("cpcap: no answer for") {
+        if ran.stderr.starts_with("cpcap: no result for") {
             assert_eq!(dir.run(&["lint", "profile.yaml", "child.yaml"]).exit.code(), 1);
             continue;
         }

@@ -368,7 +368,7 @@ fn object_metadata_times_come_from_the_server() {
         let created = |at: &str| with(&format!("creationTimestamp: {at}"));
         assert!(
             update(&created(&then), &created(&later)).is_empty(),
-            "the server takes the stored one"
+            "the server takes the live one"
         );
         assert!(update(object, &created(&later)).is_empty());
         assert!(update(&created(&then), object).is_empty());
@@ -380,7 +380,7 @@ fn object_metadata_times_come_from_the_server() {
         );
         assert!(
             update(&deleted(&then), &deleted(&later)).is_empty(),
-            "the server keeps the stored one"
+            "the server keeps the live one"
         );
         assert!(update(&deleted(&then), object).is_empty());
         assert!(update(object, &with("deletionTimestamp: null")).is_empty());

@@ -282,7 +282,7 @@ fn cloud_profile_name_and_cloud_profile_together() {
             .replace("  region", "  cloudProfileName: example\n  region")
     };
     let deprecated = ["shoot/deprecated-setting", "shoot/upgrade-blocker"];
-    assert_eq!(Run::for_shoot(&both("1.33.1")).rules(), deprecated, "stored Shoots have both");
+    assert_eq!(Run::for_shoot(&both("1.33.1")).rules(), deprecated, "live Shoots have both");
     let files = [("profile.yaml", PROFILE), ("shoot.yaml", &both("1.33.1"))];
     let run = Run::new(&files, &["--operation=create", "--with", "profile.yaml", "shoot.yaml"]);
     assert_eq!(run.rules(), ["shoot/upgrade-blocker", "shoot/bad-profile-reference"]);

@@ -58,7 +58,7 @@ fn a_comparison_makes_the_removal_unknown() {
         "tpl .Values.braced .",
     ] {
         let report = report_with(&remove_machine_type(&select_machine_type(condition)), &[]);
-        assert!(report.starts_with("✗ Failed: the result is unknown"), "{condition}: {report}");
+        assert!(report.starts_with("✗ Failed: missing input"), "{condition}: {report}");
         assert!(report.contains("chart/values.yaml has encrypted values"), "{condition}: {report}");
     }
 }

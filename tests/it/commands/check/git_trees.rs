@@ -137,7 +137,7 @@ fn a_locked_file_matters_only_if_it_may_leave_its_secret() {
 fn a_profile_that_becomes_unreadable_is_not_removed() {
     let dir = super::plain_repository(&[]);
     dir.write("profile.yaml", "version https://git-lfs.github.com/spec/v1\nsize 1\n");
-    assert_report(&dir, &[], "✗ Failed: the result is unknown", "0 changed");
+    assert_report(&dir, &[], "✗ Failed: missing input", "0 changed");
 }
 
 #[test]

@@ -76,7 +76,7 @@ fn a_lookup_that_no_gardener_object_evaluates_changes_nothing() {
 fn a_value_that_only_a_lookup_supplies_is_unknown() {
     let dir =
         resize("region: eu-west-1", "region: {{ lookup `v1` `Secret` `a` `b` | dig `r` `` }}");
-    assert_report(&dir, &[], "✗ Failed: the result is unknown", "may depend on `lookup`");
+    assert_report(&dir, &[], "✗ Failed: missing input", "may depend on `lookup`");
     assert_report(&dir, &STORED, "? Passed", "`lookup`");
 }
 
@@ -88,7 +88,7 @@ fn a_hook_is_named_when_it_changes() {
     assert_report(
         &dir,
         &STORED,
-        "✗ Failed: the result is unknown: for Shoot garden-shop/web, the update is invalid, but Helm may not update a hook",
+        "✗ Failed: missing input: for Shoot garden-shop/web, the update is invalid, but Helm may not update a hook",
         "may not send this update",
     );
     commit(&dir);

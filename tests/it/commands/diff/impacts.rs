@@ -754,7 +754,7 @@ fn lint_pairs_with_the_only_stored_object_and_reports_it() {
         "change/immutable-metadata",
     ]);
     assert_eq!(ran.exit.code(), 1);
-    assert!(ran.stdout.contains("compared with the only stored CloudProfile"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("compared with the only live CloudProfile"), "{}", ran.stdout);
     let ran = dir.run(&["lint", "--old", "a", "b", "--select", "change/immutable-metadata"]);
     assert_eq!(ran.exit.code(), 0, "objects in directories are paired by name: {}", ran.stdout);
 }

@@ -377,9 +377,9 @@ fn large_reports_show_the_most_severe_impacts_and_count_the_rest() {
         100,
         "{findings}"
     );
-    assert!(findings.contains("    - removed Kubernetes version 1.32.5"), "the worst: {findings}");
+    assert!(findings.contains("? Kubernetes version 1.32.5 is removed"), "the worst: {findings}");
     assert!(
-        findings.contains("\n  52 more not shown (use --max-impacts 0 to show all)\n"),
+        findings.contains("\n  51 more not shown (use --max-impacts 0 to show all)\n"),
         "{findings}"
     );
 

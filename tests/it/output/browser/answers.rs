@@ -11,7 +11,7 @@ use crate::output::browser::{Tab, in_tab};
 const REGIONS: [&str; 5] = ["eu-west-1", "eu-central-1", "us-east-1", "us-west-2", "ap-south-1"];
 
 /// The file of each profile on the page, and its number of machine types.
-const PROFILES: [(&str, usize); 2] = [("aws.yaml", 5), ("project.yaml", 6)];
+const PROFILES: &[(&str, usize)] = &[("aws.yaml", 5), ("project.yaml", 6)];
 
 const PROJECT: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
@@ -195,7 +195,7 @@ fn panels_and_totals_agree_with_match() {
     in_tab(|tab| {
         tab.open_file(&page_of(&out, dir.path(), &["table", "-f", "html", "."]));
         for region in REGIONS {
-            for ((file, types), cells) in PROFILES.into_iter().zip(read_cells(tab, region)) {
+            for ((file, types), cells) in PROFILES.iter().copied().zip(read_cells(tab, region)) {
                 assert_eq!(cells.len(), 6 * (types - usize::from(region == "us-west-2")));
                 let mut runs = Vec::new();
                 for cell in &cells {
@@ -226,7 +226,7 @@ fn panels_and_totals_agree_with_match() {
     in_tab(|tab| {
         tab.open_file(&page_of(&out, dir.path(), &["table", "-f", "html", ".", "--by", "flavor"]));
         for region in REGIONS {
-            for ((file, _), cells) in PROFILES.into_iter().zip(read_cells(tab, region)) {
+            for ((file, _), cells) in PROFILES.iter().copied().zip(read_cells(tab, region)) {
                 assert!(cells.len() > 30);
                 for cell in cells {
                     assert_eq!(cell.row_total, row_totals[&(file, region, cell.machine.clone())]);
@@ -244,7 +244,7 @@ fn totals_of_default_versions_agree_with_match() {
     in_tab(|tab| {
         tab.open_file(&page_of(&out, dir.path(), &["table", "-f", "html", ".", "--by", "image"]));
         for region in REGIONS {
-            for ((file, _), cells) in PROFILES.into_iter().zip(read_cells(tab, region)) {
+            for ((file, _), cells) in PROFILES.iter().copied().zip(read_cells(tab, region)) {
                 let default_runs = |cell| {
                     let matched = Matched::new(&dir, file, region, cell, &["--explain"]);
                     matched.text.contains("✓ A pool with image")

@@ -12,7 +12,7 @@ use fastrand::Rng;
 
 use self::generator::{add_constraints, edit_garden, edit_kubelets, generate_garden};
 use self::manifests::{write_parent, write_projects, write_shoot};
-use self::model::{Garden, list_failing_rules, list_harmed_types};
+use self::model::{Garden, has_unbootable_pair, list_failing_rules, list_harmed_types};
 use crate::common::Dir;
 use crate::common::recorded::count_seeds;
 
@@ -71,7 +71,11 @@ fn find_unexplained_failure(report: &str, garden: &Garden) -> Option<String> {
     let rules: Vec<&str> =
         errors.lines().filter_map(|line| line.trim().strip_prefix("rule: ")).collect();
     let expected = list_failing_rules(garden);
-    let is_explained = !rules.is_empty() && rules.iter().all(|rule| expected.contains(rule));
+    let is_explained = if rules.is_empty() {
+        report.contains("risk: unbootable") && has_unbootable_pair(garden)
+    } else {
+        rules.iter().all(|rule| expected.contains(rule))
+    };
     (!is_explained).then(|| format!("the model has no reason to fail for {rules:?}"))
 }
 

@@ -263,3 +263,14 @@ pub fn list_failing_rules(garden: &Garden) -> Vec<&'static str> {
     }
     rules
 }
+
+/// Whether Gardener admits a machine type on a build that it cannot boot.
+pub fn has_unbootable_pair(garden: &Garden) -> bool {
+    (0..garden.profiles.len()).map(|profile| garden.merge(profile)).any(|merged| {
+        let mut builds = merged.versions.iter().flat_map(|version| &version.builds);
+        builds.any(|build| {
+            let mut admitted = merged.machines.iter().filter(|own| garden.admits(own, build));
+            admitted.any(|machine| !machine.modes.contains(&build.mode))
+        })
+    })
+}
