@@ -134,6 +134,7 @@ fn describe_missing_input(proposal: &Proposal) -> Vec<String> {
         comments.extend([
             "# This repository has no Shoots, so removing or replacing what they may use fails, unless",
             "# you supply the live Shoots. The report prints an item for `accept` that lets it pass.",
+            "# The setting `allow-missing: [shoots]` would let any such change pass with `?`.",
         ]);
     }
     let mut lines: Vec<String> = comments.into_iter().map(str::to_owned).collect();
