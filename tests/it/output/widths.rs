@@ -71,7 +71,9 @@ pub fn too_long(text: &str, most: usize) -> Vec<String> {
     for line in text.lines() {
         code ^= line.starts_with("```");
         let lead = line.chars().take_while(|c| " -+~*·│╰─┤".contains(*c)).count();
-        let longest = line.split_whitespace().map(UnicodeWidthStr::width).max();
+        // An advised command is never wrapped, so that it can be pasted.
+        let commands = line.split('`').filter(|part| part.starts_with("cpcap "));
+        let longest = line.split_whitespace().chain(commands).map(UnicodeWidthStr::width).max();
         let is_text = code || is_numbered(line);
         if line.width() > most && lead + longest.unwrap_or(0) <= most && !is_text {
             found.push(line.to_owned());
