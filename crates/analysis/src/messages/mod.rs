@@ -356,10 +356,10 @@ pub fn ask_to_select_profile(
 pub fn advise_for_profile(call: &Call, command: &str, profile: &DecodedObject<'_>) -> Advice {
     let name = profile.object.qualified();
     let advice = call.advise(command).for_profile(profile.source, &name);
-    // These edit one profile, and its file may have others.
     let is_whole_file =
         profile.object.prefix.is_root() && profile.document.span.len() == profile.text.len();
     match command {
+        // These edit one profile, and its file may have others.
         "add" | "retire" => advice.option("profile", &name),
         "migrate" if profile.source.has_own_path() && !is_whole_file => {
             advice.option("profile-name", &name)

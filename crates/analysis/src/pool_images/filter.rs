@@ -72,14 +72,14 @@ impl PoolFilter<'_> {
         for (shoot, pool) in pools {
             let name = || format!("{} (pool {pool})", shoot.object.qualified());
             let choice = images.find(shoot, pool);
+            let problem = choice.and_then(|choice| choice.problem.as_ref());
             let maintained = choice.and_then(|choice| self.matches(choice.maintained.as_ref()?));
             match choice.and_then(|choice| self.matches(choice.chosen.as_ref()?)) {
                 Some(true) => matching.push((shoot, pool)),
                 Some(false) if maintained == Some(true) => _ = selection.maintained.insert(name()),
                 Some(false) => {}
                 // A pool that has no provider image in its region does not get the selected one.
-                None if choice
-                    .is_some_and(|choice| choice.chosen.is_some() && choice.problem.is_some()) => {}
+                None if problem.is_some_and(|problem| problem.lacks_image) => {}
                 None => _ = selection.unknown.insert(name()),
             }
         }

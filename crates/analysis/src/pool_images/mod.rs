@@ -46,10 +46,18 @@ pub struct PoolChoice {
     pub version: Option<(String, String)>,
     /// `None` if the profile has no image for the pool.
     pub chosen: Option<ChosenImage>,
-    /// Why its nodes do not start although it has an image. Only [`PoolImages::with_maintenance`] tells.
-    pub problem: Option<String>,
+    /// Set only by [`PoolImages::with_maintenance`].
+    pub problem: Option<PoolProblem>,
     /// The image of the version to which maintenance has probably updated a manifest.
     pub maintained: Option<ChosenImage>,
+}
+
+/// Why the nodes of a pool do not start.
+#[derive(Clone, Debug)]
+pub struct PoolProblem {
+    pub reason: String,
+    /// Whether the pool has no provider image. Otherwise it may have one that is not known.
+    pub lacks_image: bool,
 }
 
 /// The images of the pools of some Shoots. A Shoot without a profile has none.
@@ -145,7 +153,10 @@ fn list_pool_images<'a>(
                 let answer = map.answer_for_pool((&shoot, worker), machine, version);
                 let starts =
                     matches!(answer, Answer::Runs | Answer::NoImage(MissingImage::PreferredFlavor));
-                (!starts).then(|| describe_answer(&answer))
+                (!starts).then(|| PoolProblem {
+                    reason: describe_answer(&answer),
+                    lacks_image: matches!(answer, Answer::NoImage(MissingImage::Lookup(_))),
+                })
             });
             PoolChoice {
                 problem,

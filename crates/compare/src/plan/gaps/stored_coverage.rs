@@ -165,7 +165,7 @@ pub(crate) fn report_outdated_exports(
     for (position, fields) in &outdated.unattributed {
         let fields = fields.iter().map(|field| quoted(&field.to_string()));
         let message = format!(
-            "the live Shoot differs from the base in {}. cpcap assumed that the export is \
+            "the exported Shoot differs from the base in {}. cpcap assumed that the export is \
              outdated; if the live Shoot was edited instead, applying the manifest overwrites that",
             join_truncated(fields, MAX_LISTED, MAX_LISTED)
         );

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use cpcap_analysis::messages::{join_truncated, pluralize};
+use cpcap_analysis::pool_images::PoolProblem;
 use cpcap_analysis::uses::{EntryKind, EntryUsage, EntryUser, ProfileUses};
 use cpcap_base::grouping::group_by_key;
 use cpcap_base::model::natural::compare_naturally;
@@ -88,17 +89,22 @@ fn write_problems<'v>(
 ) {
     let problems = rows.iter().filter_map(|row| {
         let (shoot, pool) = row.user.pool()?;
-        let problem = view.images?.find(shoot, pool)?.problem.as_deref()?;
-        Some((problem, format!("{pool} of {}", namer.name_and_location(shoot).0)))
+        let problem = view.images?.find(shoot, pool)?.problem.as_ref()?;
+        let key = (select_mark(problem), problem.reason.as_str());
+        Some((key, format!("{pool} of {}", namer.name_and_location(shoot).0)))
     });
-    for (problem, pools) in group_by_key(problems) {
+    for ((mark, reason), pools) in group_by_key(problems) {
         let subject = match &pools[..] {
             [pool] => format!("Pool {pool}"),
             _ => format!("Pools {}", join_truncated(&pools, MAX_NAMED, MAX_NAMED)),
         };
         document.blank();
-        document.paragraph(0, format!("✗ {subject}: {problem}."));
+        document.paragraph(0, format!("{mark} {subject}: {reason}."));
     }
+}
+
+fn select_mark(problem: &PoolProblem) -> char {
+    if problem.lacks_image { '✗' } else { '!' }
 }
 
 fn describe_result(matching: usize, searched: usize) -> String {
@@ -126,11 +132,16 @@ fn format_row<'v>(
         (name, Some(place)) => format!("{name} ({place})"),
         (name, None) => name,
     };
-    let provider_image = match (&image.references[..], &choice.problem) {
-        ([], Some(_)) => "✗ none".to_owned(),
-        ([], None) => "unknown".to_owned(),
-        (names, Some(_)) => format!("✗ {}", names.join(" ")),
-        (names, None) => names.join(" "),
+    let references = match &image.references[..] {
+        _ if choice.problem.as_ref().is_some_and(|problem| problem.lacks_image) => {
+            "none".to_owned()
+        }
+        [] => "unknown".to_owned(),
+        names => names.join(" "),
+    };
+    let provider_image = match &choice.problem {
+        Some(problem) => format!("{} {references}", select_mark(problem)),
+        None => references,
     };
     Some([
         name,

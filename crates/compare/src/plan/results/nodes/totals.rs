@@ -11,7 +11,7 @@ use super::{NodePlan, PlannedHibernation, PlannedPool, ShootPlan};
 pub struct NodeTotals {
     pub replaced: NodeRange,
     pub updated_in_place: NodeRange,
-    /// Those of both that maintenance has probably given their new versions already.
+    /// The replaced and updated nodes that probably have their new versions from maintenance.
     pub followed: NodeRange,
     /// The nodes that shrinking pools lose. Removed pools and hibernations are counted separately.
     pub removed: NodeRange,
